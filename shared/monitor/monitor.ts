@@ -121,7 +121,7 @@ export class Monitor {
       this.nodes,
       isOrdered,
     );
-    this.#writer = new JournalWriter(this.nodes, { mutex: this.lock, election, faults });
+    this.#writer = new JournalWriter(this.nodes, { mutex: this.lock, election, faults }, this.clockSettings);
     this.#states = new NodeStates(this.activeFaults, runtime !== 'browser', (node, note) => {
       const { id, state, stateSinceUs } = node;
       if (note !== undefined) this.recordNote(node, note, isSilent(state) ? { state } : {}, stateSinceUs);

@@ -387,7 +387,7 @@ export function serveLive({
     const update = blocks.length === 0 && socket.bufferedAmount <= slowBytes && journal?.next(monitor.journal);
     if (update) {
       const { curve, episodeIds } = update;
-      const key = `journal ${curve.samples.length} ${curve.samples.at(-1)?.atUs} ${episodeIds}`;
+      const key = `journal ${curve.samples.length} ${curve.samples.at(-1)?.atUs} ${curve.closeUps?.length} ${episodeIds}`;
       if (curve.samples.length > 0 || episodeIds !== undefined)
         viewer.unsent.push(encodeShared(key, () => ({ type: 'journal', ...update, episodes: [], changes: [] })));
       blocks.push(...blocksOf(update));
@@ -467,7 +467,7 @@ const deflate = (frames: readonly EncodedFrame[]): Buffer =>
 
 /** An entry's block depends only on its id, so the blocks stay the same while the journal grows. */
 function blocksOf({ episodes, changes, curve }: JournalUpdate): readonly JournalUpdate[] {
-  const empty = { episodes: [], changes: [], curve: { ...curve, samples: [] } };
+  const empty = { episodes: [], changes: [], curve: { intervalUs: curve.intervalUs, samples: [] } };
   const split = <E extends Entry>(entries: readonly E[], length: number): readonly E[][] => [
     ...Map.groupBy(entries, ({ id }) => Math.floor(id / length)).values(),
   ];

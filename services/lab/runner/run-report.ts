@@ -30,6 +30,7 @@ import { formatRunSummary } from './run-summary.ts';
 import { styleOf } from './story.ts';
 
 const routineClockKinds: ReadonlySet<string> = new Set<HistoryEvent['kind']>([
+  'clock.line',
   'clock.fitted',
   'cristian.sampled',
   'cristian.read',
@@ -114,9 +115,9 @@ export class RunReport {
     return reportLines(run, result, { transcript: this.#transcript.spool.lines(), clocks, labSheet, declinedSwitches });
   }
 
-  /** Routine clock events are frequent, and the summary draws no picture of them. */
+  /** Routine clock events are frequent, and only the headline of a convergence needs them. */
   #isInHeadlines(kind: string): boolean {
-    return kind === 'clock.line' ? this.#isAboutClocks : !routineClockKinds.has(kind);
+    return this.#isAboutClocks || !routineClockKinds.has(kind);
   }
 
   close(): void {

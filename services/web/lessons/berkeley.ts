@@ -75,6 +75,7 @@ function describeRound(context: Context, round: Round): readonly Step[] {
       rule: 'Each node replies with a REPORT of its time. The master works out each offset: that clock minus its own.',
       text: 'The master allows for the REPORT’s travel time, which it estimates as half the round trip. A positive offset means “ahead”.',
       ...reports,
+      working: [],
     },
     {
       rule: 'The master takes the mean of the offsets, including its own offset of 0.',

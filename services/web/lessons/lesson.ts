@@ -182,11 +182,12 @@ const answerUs = 100_000;
 
 /** The pictures and calculations that Step through has for a correction of clocks, one item for each of its steps. */
 export function figuresOf(
-  { events, messages, cast }: Context,
+  { events, messages, states, cast }: Context,
   decision: Decision,
 ): readonly Pick<Step, 'picture' | 'working'>[] {
   const untilUs = decision.event.trueUs + answerUs;
-  const correction = correctionOf(decision, { events, messages, absences: [], frozen: [], untilUs });
+  const limits = (states.at(-1) as TimedState).state.clockLimits;
+  const correction = correctionOf(decision, { events, messages, absences: [], frozen: [], limits, untilUs });
   return explainCorrection(correction, cast).story.steps.map(({ picture, working = [] }) => ({ picture, working }));
 }
 

@@ -3,7 +3,7 @@
 import type { NameOf } from '../../core/text/names.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import { switchedParts } from '../../runtime/sentences/events.ts';
-import type { Change, Cut } from '../journal/episodes.ts';
+import { type Change, type Cut, syncSwitchOf } from '../journal/episodes.ts';
 import type { Journal } from '../journal/journal.ts';
 import { sidesOf } from '../journal/sides.ts';
 import { titleOf } from '../steps/algorithms.ts';
@@ -48,7 +48,7 @@ export function describeChange(change: Change, nameOf: NameOf): string {
       return `${clocks} ${change.events.every(isJump) ? 'jumped' : 'changed'}`;
     }
     case 'switched':
-      return switchesOf(change).length === 0 ? 'The lock was restarted' : 'The algorithms were switched';
+      return labelSwitch(change);
     default:
       return describeNodes(change, subject);
   }
@@ -114,16 +114,51 @@ function describeClockFaults(events: readonly ConsoleEvent[], nameOf: NameOf): s
 const titleOfChoice = (value: string | number | null | undefined): string =>
   typeof value === 'number' ? formatTimeSpan(value) : titleOf(value ?? 'off');
 
-/** What a switch has changed, such as `the lock from Raymond to off`. */
-function switchesOf({ events: [event], before }: Change): readonly string[] {
+type SwitchedPart = (typeof switchedParts)[number];
+
+function listSwitchedParts(change: Change): readonly SwitchedPart[] {
+  const {
+    events: [event],
+    before,
+  } = change;
   if (event?.kind !== 'node.switched') return [];
-  return switchedParts
-    .filter((part) => event[part] !== before?.[part])
-    .map((part) => {
-      if (part === 'sync') return `${partNames[part]} ${event.sync}`;
-      const old = before?.[part] === undefined ? '' : ` from ${titleOfChoice(before[part])}`;
-      return `${partNames[part]}${old} to ${titleOfChoice(event[part])}`;
-    });
+  return switchedParts.filter((part) =>
+    part === 'sync' ? syncSwitchOf(change) !== undefined : event[part] !== before?.[part],
+  );
+}
+
+/** Every discipline but `offset` corrects the rate. */
+function rateCorrectionSwitchOf({ events: [event], before }: Change): 'on' | 'off' | undefined {
+  if (event?.kind === 'node.switched' && event.discipline === 'offset') return 'off';
+  return before?.discipline === 'offset' ? 'on' : undefined;
+}
+
+/** What a switch has changed, such as `the lock from Raymond to off`. */
+function switchesOf(change: Change): readonly string[] {
+  const { before } = change;
+  const event = change.events[0] as ConsoleEventOf<'node.switched'>;
+  const rateCorrection = rateCorrectionSwitchOf(change);
+  return listSwitchedParts(change).map((part) => {
+    if (part === 'sync') return `${partNames[part]} ${syncSwitchOf(change)}`;
+    if (part === 'discipline' && rateCorrection !== undefined) return `rate correction ${rateCorrection}`;
+    const old = before?.[part] === undefined ? '' : ` from ${titleOfChoice(before[part])}`;
+    return `${partNames[part]}${old} to ${titleOfChoice(event[part])}`;
+  });
+}
+
+/** A chart of the clocks shows the effect of these switches, so each has words of its own. */
+function labelSwitch(change: Change): string {
+  const event = change.events[0] as ConsoleEventOf<'node.switched'>;
+  const parts = listSwitchedParts(change);
+  const rateCorrection = rateCorrectionSwitchOf(change);
+  if (parts.length === 0)
+    return event.generation === event.number ? 'The lock was restarted' : 'A switch changed nothing';
+  if (parts.includes('sync')) return `Synchronisation was ${syncSwitchOf(change) === 'off' ? 'stopped' : 'resumed'}`;
+  const only = parts.length === 1 ? parts[0] : undefined;
+  if (only === 'period') return `The period became ${titleOfChoice(event.period)}`;
+  if (only === 'clock') return `The clocks switched to ${titleOf(event.clock)}`;
+  if (only === 'discipline' && rateCorrection !== undefined) return `Rate correction was switched ${rateCorrection}`;
+  return 'The algorithms were switched';
 }
 
 function describeSwitch(change: Change, nameOf: NameOf): string {

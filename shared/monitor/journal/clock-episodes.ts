@@ -1,5 +1,7 @@
-import type { ConsoleEventOf } from '../frames/records.ts';
-import type { Absence, EpisodeOf, RecordedMessage } from './entries.ts';
+import type { ClockLimits } from '../../runtime/clock-limits.ts';
+import { isStopped } from '../../runtime/node/setup.ts';
+import type { ConsoleEventOf, SetupView } from '../frames/records.ts';
+import type { Absence, Change, EpisodeOf, RecordedMessage } from './entries.ts';
 import type { RecordedRound } from './rounds.ts';
 
 export interface ClockSample {
@@ -50,11 +52,14 @@ export type Correction = Decision & {
   /** Of several exchanges with one node, only one is kept. */
   readonly messages: readonly RecordedMessage[];
   readonly answers: readonly Answer[];
+  /** Set in a round whose offsets each come from one exchange: the members that were polled again, and how often in all. */
+  readonly repeats: readonly { readonly of: number; readonly polls: number }[] | undefined;
   /** Of a round's lines, only the one that is furthest from its newest exchange is kept. */
   readonly fit: Fit | undefined;
   readonly absences: readonly Absence[];
   /** The nodes whose clocks were frozen. */
   readonly frozen: readonly number[];
+  readonly limits: ClockLimits;
   readonly untilUs: number;
 };
 
@@ -65,24 +70,59 @@ export interface ClockStart {
   readonly errorUs: number;
 }
 
+/** The rounds, or one client's readings, since the first that found the clocks apart. That one ended at `firstUs`. */
+export interface RoundCount {
+  /** An `adjustment` is that of a user's program. */
+  readonly unit: 'round' | 'reading' | 'adjustment';
+  readonly count: number;
+  readonly firstUs: number;
+}
+
 /** The clocks from the moment at which they were apart. */
 export interface Convergence extends EpisodeOf<'convergence'> {
   /**
    * `start` is the start of the cluster, and `console` the beginning of a history that lacks the start. `jump` is an
    * injected step of clocks, such as a scramble. A node brings its own error when it `join`s late, and at a `restart`.
-   * In a `drift` the clocks move apart for any other reason. A `repair` is a heal or a thaw while they are far apart.
+   * In a `drift` the clocks move apart for any other reason; its cause may be a partition, or a stop of the
+   * synchronisation. A `repair` is a heal, a thaw or the end of such a stop, while they are far apart.
    */
   readonly origin: 'start' | 'console' | 'jump' | 'join' | 'restart' | 'drift' | 'repair';
   /** The nodes that jumped, joined or restarted. */
   readonly nodes: readonly number[];
   /** Since when the clocks have agreed; `null` if they do not agree yet. */
   readonly togetherUs: number | null;
+  /** The rounds until then; `null` if none had to make a large adjustment. */
+  readonly rounds: RoundCount | null;
+  /** The clocks agree within `limits.inSyncUs`. Once they do, a switch no longer changes these limits. */
+  readonly limits: ClockLimits;
   /** Only the corners of the curves. After the last sample, no clock has moved visibly. */
   readonly samples: readonly ClockSample[];
   /** Only in a `start`. If the console hears of a node late, no sample has its first error. */
   readonly starts: readonly ClockStart[];
   /** Of each algorithm, the correction that moved the clocks most, and a round in which one was lost or refused. */
   readonly corrections: readonly Correction[];
+}
+
+export type Corner = readonly [atUs: number, errorUs: number];
+
+/** A few ordinary rounds, in which nothing was done to the cluster. */
+export interface CloseUp {
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly setup: SetupView;
+  readonly limits: ClockLimits;
+  /** Each running clock. Between its corners it is exactly straight. */
+  readonly lines: readonly { readonly node: number; readonly corners: readonly Corner[] }[];
+  /** Only under Berkeley's algorithm. */
+  readonly rounds: readonly { readonly round: number; readonly atUs: number }[];
+  /** When the members were furthest apart, with the lowest and the highest of their errors. */
+  readonly widest: { readonly atUs: number; readonly lowUs: number; readonly highUs: number };
+}
+
+/** Whether a change has stopped the synchronisation, or resumed it. */
+export function syncSwitchOf({ events: [event], before }: Change): 'on' | 'off' | undefined {
+  if (event?.kind !== 'node.switched' || isStopped(event) === isStopped(before ?? {})) return undefined;
+  return isStopped(event) ? 'off' : 'on';
 }
 
 /** Whether several clocks jumped together. */

@@ -1,23 +1,32 @@
 /** Samples the true error of every clock, for the curve of the whole run, and cuts out each time that they came together. */
 
 import type { TrueTime } from '../../core/time.ts';
-import { frozenPpm, maxInSyncUs, spreadOf } from '../../runtime/clock-agreement.ts';
+import { frozenPpm, spreadOf } from '../../runtime/clock-agreement.ts';
+import { type ClockLimits, minInSyncUs } from '../../runtime/clock-limits.ts';
 import { type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
+import { isStopped } from '../../runtime/node/setup.ts';
 import { type ClockSegment, errorAt, targetErrorAt } from '../../runtime/oracle.ts';
-import { isFar } from '../../runtime/sentences/sync-status.ts';
 import { toRecord } from '../frames/records.ts';
-import { correctionOf, decisionsIn, hasFailed, movedUsOf, recentUs } from './corrections.ts';
-import type { Change, ClockSample, ClockStart, Convergence, Correction } from './episodes.ts';
+import { correctionOf, decisionsIn, hasFailed, isLargeAdjustment, lookBackOf, movedUsOf } from './corrections.ts';
+import {
+  type Change,
+  type ClockSample,
+  type ClockStart,
+  type Convergence,
+  type Correction,
+  syncSwitchOf,
+} from './episodes.ts';
 import { messagesIn } from './messages.ts';
 import { absencesBetween } from './periods.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';
+import { AdjustmentSizes, RoundCounter } from './round-counter.ts';
 
 /** The time between two samples of an episode, and between two samples at other times. */
 const intervalsUs = { fine: 100_000, coarse: 1_000_000 };
 /** A clock that has started or jumped gets a sample this soon, before a correction can hide its error. */
 const promptUs = 200;
-/** An episode ends when the clocks have agreed for this long. */
-const settledUs = 3_000_000;
+/** An episode ends when the clocks have agreed for this many periods, so through a whole round. */
+const settledPeriods = 1.5;
 /** A node that first starts this soon belongs to the start of the cluster. */
 const maxStartUs = 120_000_000;
 /** Clocks that do not come together are sampled finely for this long. */
@@ -26,16 +35,21 @@ const maxRecordingUs = 120_000_000;
 const maxAnswerUs = 2_000_000;
 /** The steps of one scramble reach the nodes within this time. */
 const sameJumpUs = 1_000_000;
-/** Without a jump, a smaller spread is not worth a new episode. */
+/** On a busy machine, readings can be this wrong. So a smaller spread is no new episode, however low the limit is. */
 const minSpreadUs = 50_000;
 /** A clock must move by this part of the largest spread to get a new sample. That is about one pixel. */
 const resolution = 1 / 250;
 const minResolutionUs = 200;
 /** With more values, or after the fine samples, an episode gets a sample only when it has grown by this part. */
 const sparse = { afterValues: 4_000, growth: 1 / 20 };
+/** An episode that begins in the past takes at most this many samples from the curve of the run. */
+const maxEarlierSamples = 100;
 
-const isRepair = ({ kind, events: [first] }: Change): boolean =>
-  kind === 'healed' || (first?.kind === 'clock.fault' && first.fault === 'thaw');
+function isRepair(change: Change): boolean {
+  const [first] = change.events;
+  const isThaw = first?.kind === 'clock.fault' && first.fault === 'thaw';
+  return change.kind === 'healed' || isThaw || syncSwitchOf(change) === 'on';
+}
 
 /** Keeps a correction in place of the one of its sort, if it moved the clocks further. The rounds come first. */
 function withCorrection(corrections: readonly Correction[], next: Correction): readonly Correction[] {
@@ -63,11 +77,15 @@ export class ConvergenceCutter implements Cutter {
   #repair: Change | undefined;
   /** The events of large decisions that wait for their outcome. */
   #deciding: readonly HistoryEvent[] = [];
-  /** The largest offset that each leader has read in its round. */
-  readonly #readUs = new Map<number, number>();
+  readonly #sizes = new AdjustmentSizes();
+  #counter = new RoundCounter(true);
+  #limits: ClockLimits;
+  /** Since when the cluster has had lower limits than `#limits`. */
+  #loweredUs: number | undefined;
 
   constructor(past: RecentPast) {
     this.#past = past;
+    this.#limits = past.clockLimits;
   }
 
   /** When `advanceTo` takes the next sample. */
@@ -81,7 +99,8 @@ export class ConvergenceCutter implements Cutter {
     if (event.kind === 'clock.fault' && event.fault === 'step') this.#steps.push(event);
     const isNewClock = event.kind === 'clock.line' && !this.#segments.has(node);
     if (isNewClock && !this.#sampled.has(node)) this.#addStart(event);
-    if (this.#isLargeDecision(event)) this.#deciding = [...this.#deciding, event];
+    if (isLargeAdjustment(this.#sizes.measure(event) ?? 0, this.#limits)) this.#deciding = [...this.#deciding, event];
+    if (this.#episode?.isOver === false) this.#counter.observe(event, this.#limits);
     if (isNewClock || event.kind === 'clock.fault')
       this.#dueUs = Math.min(
         this.#dueUs,
@@ -102,17 +121,6 @@ export class ConvergenceCutter implements Cutter {
       this.#previous = undefined;
       this.#dueUs = Number.POSITIVE_INFINITY;
     }
-  }
-
-  /** Spares the search for the readings of an ordinary correction. */
-  #isLargeDecision(event: HistoryEvent): boolean {
-    const { kind, node } = event;
-    if (kind === 'cristian.read' || kind === 'marzullo.selected' || kind === 'program.adjusted') return isFar(event.by);
-    const readUs = this.#readUs.get(node) ?? 0;
-    if (kind === 'berkeley.sampled') this.#readUs.set(node, Math.max(readUs, Math.abs(event.offset)));
-    if (kind !== 'berkeley.round-finished') return false;
-    this.#readUs.delete(node);
-    return isFar(readUs + Math.abs(event.average));
   }
 
   advanceTo(untilUs: number): void {
@@ -142,12 +150,17 @@ export class ConvergenceCutter implements Cutter {
     for (const id of returned) this.#sampled.add(id);
     this.#previous = sample;
     const spreadUs = spreadOf(errorsUs);
+    this.#updateLimits(atUs, spreadUs);
+    const { inSyncUs } = this.#limits;
+    const farUs = Math.max(minSpreadUs, inSyncUs);
     const findChange = (ids: readonly number[]): Change | undefined =>
       journal.changes.findLast(({ events }) => events.some(({ node }) => ids.includes(node)));
     const repair = journal.changes.findLast(isRepair);
-    // A heal changes nothing for clocks that are already slewing to one time.
+    // A heal changes nothing for clocks that are already slewing to one time, unless the partition has parted them.
+    const isParted = episode?.cause?.kind === 'partitioned' && episode.togetherUs === null;
     const isRepaired =
-      repair?.id !== this.#repair?.id && (repair?.kind !== 'healed' || this.#haveDifferentTargets(sample));
+      repair?.id !== this.#repair?.id &&
+      (repair?.kind !== 'healed' || isParted || this.#spreadOfTargets(sample) > farUs);
     this.#repair = repair;
     const joinsStart =
       episode?.origin === 'start' && returned.length > 0 && isFirstStart && atUs - episode.fromUs < maxStartUs;
@@ -155,25 +168,72 @@ export class ConvergenceCutter implements Cutter {
       const start = journal.changes.find(({ kind }) => kind === 'started');
       if (this.#lacksStart) this.#begin('console', [], sample, undefined, atUs, episode?.id);
       else this.#begin('start', [], sample, start, start?.fromUs ?? this.#starts[0]?.atUs);
-    } else if (spreadUs > maxInSyncUs && steps.length > 0) {
+    } else if (spreadUs > minInSyncUs && steps.length > 0) {
       const same = episode.origin === 'jump' && atUs - episode.fromUs < sameJumpUs ? episode : undefined;
       const stepped = [...new Set([...(same?.nodes ?? []), ...steps.map(({ node }) => node)])];
       this.#begin('jump', stepped, sample, findChange(stepped), same?.fromUs ?? steps[0]?.trueUs, same?.id);
-    } else if (joinsStart) this.#extend({ ...episode, starts: this.#starts }, previous, sample);
-    else if (isRepaired && spreadUs > minSpreadUs) this.#begin('repair', [], sample, repair, repair?.fromUs);
-    else if (episode.togetherUs === null || spreadUs <= minSpreadUs) {
+    } else if (joinsStart) {
+      // The time in which the nodes start is no part of the convergence.
+      if (spreadUs > inSyncUs) this.#countFrom(atUs, true);
+      this.#extend({ ...episode, starts: this.#starts }, previous, sample);
+    } else if (isRepaired && spreadUs > (repair?.kind === 'switched' ? inSyncUs : farUs))
+      this.#begin('repair', [], sample, repair, repair?.fromUs);
+    else if (episode.togetherUs === null || spreadUs <= (isStopped(this.#past.setup ?? {}) ? inSyncUs : farUs)) {
       if (!episode.isOver) this.#extend(episode, previous, sample);
     } else if (returned.length > 0) {
       const backUs = Math.min(atUs, ...returned.map((id) => this.#past.bars.bars(id, 'up').at(-1)?.fromUs ?? atUs));
       this.#begin(isFirstStart ? 'join' : 'restart', returned, sample, findChange(returned), backUs);
-    } else this.#begin('drift', [], sample, undefined);
+    } else if (
+      !episode.isOver &&
+      journal.changes.every(({ id, fromUs }) => fromUs <= episode.fromUs || id === episode.cause?.id)
+    )
+      // Clocks that still slew can cross the limit again before the next round.
+      this.#extend(episode, previous, sample);
+    else this.#beginDrift(episode, sample);
   }
 
-  #haveDifferentTargets({ atUs, errorsUs }: ClockSample): boolean {
+  /** After a switch to a shorter period, the clocks have the spread of the longer one until their rounds have removed it. */
+  #updateLimits(atUs: number, spreadUs: number): void {
+    const running = this.#past.clockLimits;
+    if (running.inSyncUs < this.#limits.inSyncUs && spreadUs <= this.#limits.inSyncUs) {
+      this.#loweredUs ??= atUs;
+      const waitUs = running.periodUs + (spreadUs > running.inSyncUs ? this.#limits.periodUs : 0);
+      if (atUs - this.#loweredUs < waitUs) return;
+    }
+    this.#limits = running;
+    this.#loweredUs = undefined;
+  }
+
+  #spreadOfTargets({ atUs, errorsUs }: ClockSample): number {
     const segments = this.#past.nodes.flatMap(({ id }, i) =>
       errorsUs[i] === null ? [] : (this.#segments.get(id) ?? []),
     );
-    return spreadOf(segments.map((segment) => targetErrorAt(segment, atUs as TrueTime))) > minSpreadUs;
+    return spreadOf(segments.map((segment) => targetErrorAt(segment, atUs as TrueTime)));
+  }
+
+  /** The stop of the synchronisation, or the partition, that is still in force. */
+  #findSeparation(): Change | undefined {
+    const { changes } = this.#past.journal;
+    const lastSwitch = changes.findLast((change) => syncSwitchOf(change) !== undefined);
+    if (lastSwitch !== undefined && syncSwitchOf(lastSwitch) === 'off') return lastSwitch;
+    const lastFault = changes.findLast(({ kind }) => ['partitioned', 'healed', 'clock-fault'].includes(kind));
+    return lastFault?.kind === 'partitioned' ? lastFault : undefined;
+  }
+
+  /** If the clocks agreed when they were separated, the episode begins then, so that its chart shows them part. */
+  #beginDrift({ toUs }: Convergence, sample: ClockSample): void {
+    const cause = this.#findSeparation();
+    const fromUs = cause !== undefined && cause.fromUs >= toUs ? cause.fromUs : sample.atUs;
+    const earlier = this.#past.journal.curve.samples.filter(({ atUs }) => fromUs <= atUs && atUs < sample.atUs);
+    const stride = Math.ceil(earlier.length / maxEarlierSamples);
+    const samples = [...earlier.filter((_, i) => i % stride === 0), sample];
+    this.#publish({ ...this.#begin('drift', [], sample, cause), fromUs, samples });
+  }
+
+  /** A sample may come after the first rounds that belong to its episode. */
+  #countFrom(fromUs: number, isStart: boolean): void {
+    this.#counter = new RoundCounter(isStart);
+    for (const event of this.#past.eventsSince(fromUs)) this.#counter.observe(event, this.#limits);
   }
 
   /** Gives the episode those of its corrections whose messages have their outcomes. */
@@ -182,18 +242,20 @@ export class ConvergenceCutter implements Cutter {
     const deciding = this.#deciding.filter(({ trueUs }) => episode?.isOver === false && trueUs >= episode.fromUs);
     this.#deciding = [];
     if (episode === undefined || deciding[0] === undefined) return;
-    const all = this.#past.eventsSince(deciding[0].trueUs - recentUs).filter(({ trueUs }) => trueUs <= untilUs);
+    const limits = this.#limits;
+    const sinceUs = deciding[0].trueUs - lookBackOf(limits);
+    const all = this.#past.eventsSince(sinceUs).filter(({ trueUs }) => trueUs <= untilUs);
     const events = all.filter(({ kind }) => !isMessageEvent(kind)).map(toRecord);
     const messages = messagesIn(all);
     const frozen = [...this.#segments].flatMap(([node, { driftPpm }]) => (driftPpm === frozenPpm ? node : []));
-    const absences = absencesBetween(this.#past, deciding[0].trueUs - recentUs, untilUs);
+    const absences = absencesBetween(this.#past, sinceUs, untilUs);
     let { corrections } = episode;
-    for (const decision of decisionsIn(events).filter(({ sizeUs }) => isFar(sizeUs))) {
+    for (const decision of decisionsIn(events).filter(({ sizeUs }) => isLargeAdjustment(sizeUs, limits))) {
       const event = deciding.find(
         ({ node, trueUs }) => node === decision.event.node && trueUs === decision.event.trueUs,
       );
       if (event === undefined) continue;
-      const correction = correctionOf(decision, { events, messages, absences, frozen, untilUs });
+      const correction = correctionOf(decision, { events, messages, absences, frozen, limits, untilUs });
       const waits = correction.messages.some(({ outcome, sentUs }) => outcome === 'flying' && sentUs >= event.trueUs);
       const isDue = untilUs - event.trueUs > (waits ? maxAnswerUs : intervalsUs.fine / 2);
       if (isDue) corrections = withCorrection(corrections, correction);
@@ -209,23 +271,36 @@ export class ConvergenceCutter implements Cutter {
     cause: Change | undefined,
     fromUs = sample.atUs,
     id = this.#past.nextEpisodeId(),
-  ): void {
-    if (this.#episode?.isOver === false) this.#publish({ ...this.#episode, isOver: true });
+  ): Convergence {
+    const before = this.#episode;
+    // Clocks that were still parting end where their repair begins.
+    const end = origin === 'repair' && before?.togetherUs === null && { samples: [...before.samples, sample] };
+    if (before?.isOver === false) this.#publish({ ...before, ...end, isOver: true });
     this.#peakUs = spreadOf(sample.errorsUs);
-    const togetherUs = this.#peakUs > maxInSyncUs ? null : sample.atUs;
+    this.#countFrom(fromUs, origin === 'start');
+    const limits = this.#limits;
+    const togetherUs = this.#peakUs > limits.inSyncUs ? null : sample.atUs;
     const head = { kind: 'convergence', id, fromUs, toUs: sample.atUs, isOver: false, cause: cause ?? null } as const;
     const starts = origin === 'start' ? this.#starts : [];
-    const records = { samples: [sample], starts, corrections: [] };
-    this.#publish({ ...head, setup: this.#past.setup, origin, nodes, togetherUs, ...records });
+    const records = { samples: [sample], starts, corrections: [], rounds: null };
+    const episode = { ...head, setup: this.#past.setup, limits, origin, nodes, togetherUs, ...records };
+    this.#publish(episode);
+    return episode;
   }
 
   #extend(episode: Convergence, previous: ClockSample, sample: ClockSample): void {
     const { atUs, errorsUs } = sample;
     const { journal } = this.#past;
+    const limits = this.#limits;
+    if (episode.togetherUs !== null && episode.limits.inSyncUs !== limits.inSyncUs) {
+      this.#publish({ ...episode, isOver: true });
+      return;
+    }
     const spreadUs = spreadOf(errorsUs);
     this.#peakUs = Math.max(this.#peakUs, spreadUs);
-    const togetherUs = spreadUs > maxInSyncUs ? null : (episode.togetherUs ?? atUs);
-    const isOver = togetherUs !== null && atUs - togetherUs > settledUs;
+    const togetherUs = spreadUs > limits.inSyncUs ? null : (episode.togetherUs ?? atUs);
+    const rounds = togetherUs === null ? null : togetherUs === atUs ? this.#counter.count : episode.rounds;
+    const isOver = togetherUs !== null && atUs - togetherUs > settledPeriods * limits.periodUs;
     const kept = this.#withSample(episode, previous, sample);
     // The samples show that the clocks came together, and how they ended.
     const isTurn = isOver || (togetherUs === atUs && episode.samples.length < sparse.afterValues / errorsUs.length);
@@ -236,7 +311,7 @@ export class ConvergenceCutter implements Cutter {
     const fromUs = Math.min(episode.fromUs, ...episode.starts.map((start) => start.atUs));
     const toUs = togetherUs ?? samples.at(-1)?.atUs ?? atUs;
     const setup = (episode.togetherUs === null ? null : episode.setup) ?? this.#past.setup;
-    this.#publish({ ...episode, fromUs, toUs, isOver, cause, setup, togetherUs, samples });
+    this.#publish({ ...episode, fromUs, toUs, isOver, cause, setup, limits, togetherUs, rounds, samples });
   }
 
   #publish(episode: Convergence): void {

@@ -4,7 +4,7 @@
  */
 
 import { programFamilyOf } from '../../core/message-names.ts';
-import { isFar } from '../../runtime/sentences/sync-status.ts';
+import { type ClockLimits, minInSyncUs } from '../../runtime/clock-limits.ts';
 import { sameStepUs } from '../../simulation/diagram/in-order.ts';
 import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
 import { arrivalOf } from '../steps/pictures.ts';
@@ -15,9 +15,15 @@ import { roundsIn } from './rounds.ts';
 type Sample = ConsoleEventOf<'cristian.sampled' | 'marzullo.sampled'>;
 type Comparison = ConsoleEventOf<'cristian.compared'>;
 
-/** Several periods of every algorithm. No correction reaches back further. */
+/** Several periods, and at least this. No correction reaches back further. */
 export const recentUs = 15_000_000;
+export const lookBackOf = ({ periodUs }: ClockLimits): number => Math.max(recentUs, 2 * periodUs);
 const maxProgramMessages = 60;
+/** A leader waits at least this long before it repeats a poll. Polls that it sends at once leave sooner. */
+const minRepeatUs = 20_000;
+
+/** If the clocks are not in sync, one of them needs such an adjustment. An ordinary one is smaller. */
+export const isLargeAdjustment = (us: number, { inSyncUs }: ClockLimits): boolean => Math.abs(us) > inSyncUs / 2;
 
 /** The algorithm whose decision or reading an event is. */
 export const algorithmOf = ({ kind }: Pick<ConsoleEvent, 'kind'>): string => kind.slice(0, kind.indexOf('.'));
@@ -67,7 +73,7 @@ export function decisionsIn(events: readonly ConsoleEvent[]): readonly Decision[
         const comparison = next?.kind === 'cristian.compared' ? next : undefined;
         // A server records neither samples nor a comparison. Its small adjustments would hide the clients' exchanges.
         if (comparison === undefined && own.at(-1)?.incarnation !== event.incarnation)
-          return isFar(event.by) ? { kind: 'adoption', event, sizeUs: Math.abs(event.by) } : undefined;
+          return Math.abs(event.by) > minInSyncUs ? { kind: 'adoption', event, sizeUs: Math.abs(event.by) } : undefined;
         const samples = own.filter((one) => one.kind === 'cristian.sampled').slice(-event.samples);
         return chooseExchange(event, samples, comparison);
       }
@@ -87,7 +93,7 @@ export function decisionsIn(events: readonly ConsoleEvent[]): readonly Decision[
 }
 
 /** What is known around a decision, up to `untilUs`. The lists are in order of time. */
-export interface Surroundings extends Pick<Correction, 'absences' | 'frozen' | 'untilUs'> {
+export interface Surroundings extends Pick<Correction, 'absences' | 'frozen' | 'limits' | 'untilUs'> {
   readonly events: readonly ConsoleEvent[];
   readonly messages: readonly RecordedMessage[];
 }
@@ -95,12 +101,16 @@ export interface Surroundings extends Pick<Correction, 'absences' | 'frozen' | '
 const hasArrived = (message: RecordedMessage, byUs: number): boolean =>
   message.outcome === 'received' && arrivalOf(message) <= byUs;
 
-/** For each receiver of `chosen` requests: the last exchange that was complete by `untilUs`, or else the last attempt. */
-function lastExchanges(
+/**
+ * For each receiver of `chosen` requests: the last exchange that was complete by `untilUs`, or else the last attempt.
+ * If `roundTripOf` gives the round trip of the exchange that counts, that exchange is taken.
+ */
+function selectExchanges(
   chosen: readonly RecordedMessage[],
   replyKind: string,
   messages: readonly RecordedMessage[],
   untilUs: number,
+  roundTripOf?: (node: number) => number | undefined,
 ): readonly RecordedMessage[] {
   return [...Map.groupBy(chosen, ({ to }) => to).values()].flatMap((own) => {
     const last = own.at(-1) as RecordedMessage;
@@ -114,32 +124,64 @@ function lastExchanges(
         const request = requests.findLast((one) => hasArrived(one, reply.sentUs));
         return request !== undefined && own.includes(request) ? [[request, reply] as const] : [];
       });
-    return (
-      exchanges.findLast(([, reply]) => hasArrived(reply, untilUs)) ??
-      exchanges.findLast(([request]) => request === last) ?? [last]
-    );
+    const roundTripUs = roundTripOf?.(last.to);
+    const misfitOf = ([request, reply]: (typeof exchanges)[number]): number =>
+      roundTripUs === undefined ? 0 : Math.abs(arrivalOf(reply) - request.sentUs - roundTripUs);
+    const complete = exchanges.filter(([, reply]) => hasArrived(reply, untilUs));
+    const best = complete.sort((a, b) => misfitOf(b) - misfitOf(a)).at(-1);
+    return best ?? exchanges.findLast(([request]) => request === last) ?? [last];
   });
 }
 
-function selectMessages(decision: Decision, { events, messages }: Surroundings): readonly RecordedMessage[] {
+/** When the deciding node last recorded an event of this kind before its decision. */
+const lastUsOf = (kind: ConsoleEvent['kind'], { event }: Decision, { events, limits }: Surroundings): number =>
+  events.findLast((e) => e.kind === kind && e.node === event.node && e.trueUs < event.trueUs)?.trueUs ??
+  event.trueUs - lookBackOf(limits);
+
+function findPolls(decision: Decision, surroundings: Surroundings): readonly RecordedMessage[] {
+  const { node, trueUs } = decision.event;
+  const startUs = lastUsOf('berkeley.round-started', decision, surroundings);
+  return surroundings.messages.filter(
+    ({ kind, from, sentUs }) => kind === 'berkeley.poll' && from === node && startUs <= sentUs && sentUs < trueUs,
+  );
+}
+
+/** A leader that sends several polls to a member at once combines their reports. One that repeats a poll chooses one. */
+function findRepeats(decision: Decision, surroundings: Surroundings): Correction['repeats'] {
+  if (decision.kind !== 'round') return undefined;
+  const byMember = [...Map.groupBy(findPolls(decision, surroundings), ({ to }) => to)];
+  const areAtOnce = byMember.some(
+    ([, [first, second]]) => first && second && second.sentUs - first.sentUs < minRepeatUs,
+  );
+  // A page may lack the messages.
+  if (areAtOnce || (byMember.length === 0 && surroundings.limits.drifts === 'real')) return undefined;
+  return byMember.flatMap(([of, { length: polls }]) => (polls > 1 ? { of, polls } : [])).sort((a, b) => a.of - b.of);
+}
+
+function selectMessages(
+  decision: Decision,
+  surroundings: Surroundings,
+  isRepeated: boolean,
+): readonly RecordedMessage[] {
+  const { messages } = surroundings;
   const { node, trueUs, kind } = decision.event;
   const sentBetween = (name: string, fromUs: number, toUs: number) =>
     messages.filter((one) => one.kind === name && one.from === node && fromUs <= one.sentUs && one.sentUs <= toUs);
-  const lastUs = (name: ConsoleEvent['kind']): number =>
-    events.findLast((e) => e.kind === name && e.node === node && e.trueUs < trueUs)?.trueUs ?? trueUs - recentUs;
   switch (decision.kind) {
     case 'round': {
-      const polls = sentBetween('berkeley.poll', lastUs('berkeley.round-started'), trueUs - 1);
+      const polls = findPolls(decision, surroundings);
+      const roundTripOf = (member: number): number | undefined =>
+        isRepeated ? decision.clocks.find(({ id }) => id === member)?.roundTripUs : undefined;
       const adjusts = sentBetween('berkeley.adjust', trueUs, Number.POSITIVE_INFINITY).slice(
         0,
         decision.clocks.length - 1,
       );
-      return [...lastExchanges(polls, 'berkeley.report', messages, trueUs), ...adjusts];
+      return [...selectExchanges(polls, 'berkeley.report', messages, trueUs, roundTripOf), ...adjusts];
     }
     case 'exchange': {
       const { of, trueUs: readUs } = decision.sample;
       const requests = sentBetween('cristian.request', 0, readUs).filter(({ to }) => to === of);
-      const exchange = lastExchanges(requests, 'cristian.reply', messages, readUs);
+      const exchange = selectExchanges(requests, 'cristian.reply', messages, readUs);
       // A page may lack the exchange, and have an earlier one.
       const isIt =
         exchange[1] !== undefined && readUs - arrivalOf(exchange[1]) < decision.sample.roundTrip + sameStepUs;
@@ -147,12 +189,12 @@ function selectMessages(decision: Decision, { events, messages }: Surroundings):
     }
     case 'selection':
     case 'adoption': {
-      const requests = sentBetween('cristian.request', lastUs(kind), trueUs - 1);
+      const requests = sentBetween('cristian.request', lastUsOf(kind, decision, surroundings), trueUs - 1);
       const newest = [...new Map(requests.map((request) => [request.to, request])).values()];
-      return lastExchanges(decision.kind === 'selection' ? newest : requests, 'cristian.reply', messages, trueUs);
+      return selectExchanges(decision.kind === 'selection' ? newest : requests, 'cristian.reply', messages, trueUs);
     }
     case 'program': {
-      const fromUs = lastUs(kind) + sameStepUs;
+      const fromUs = lastUsOf(kind, decision, surroundings) + sameStepUs;
       const isOwn = (message: RecordedMessage): boolean =>
         message.from === node
           ? message.sentUs <= trueUs + sameStepUs
@@ -183,17 +225,19 @@ function findAnswers(decision: Decision, messages: readonly RecordedMessage[], {
 
 /** Adds its messages to a decision, and the adjustments that followed. */
 export function correctionOf(decision: Decision, surroundings: Surroundings): Correction {
-  const { absences, frozen, untilUs } = surroundings;
-  const messages = selectMessages(decision, surroundings);
+  const { absences, frozen, limits, untilUs } = surroundings;
+  const fit = findFit(decision, surroundings.events, surroundings.messages, limits);
+  const repeats = fit === undefined ? findRepeats(decision, surroundings) : undefined;
+  const messages = selectMessages(decision, surroundings, repeats !== undefined);
   const answers = findAnswers(decision, messages, surroundings);
-  const fit = findFit(decision, surroundings.events, surroundings.messages);
-  return { ...decision, messages, answers, fit, absences, frozen, untilUs };
+  return { ...decision, messages, answers, repeats, fit, absences, frozen, limits, untilUs };
 }
 
 /** The sum of the large adjustments that clocks have made. */
 export function movedUsOf(correction: Correction): number {
   const events = correction.kind === 'round' ? correction.answers : [correction.event];
-  return events.reduce((sum, event) => sum + ('by' in event && isFar(event.by) ? Math.abs(event.by) : 0), 0);
+  const sizesUs = events.map((event) => ('by' in event ? Math.abs(event.by) : 0));
+  return sizesUs.filter((us) => isLargeAdjustment(us, correction.limits)).reduce((sum, us) => sum + us, 0);
 }
 
 /** Whether a large adjustment of a round was not made. */
@@ -201,6 +245,6 @@ export const hasFailed = (correction: Correction): boolean =>
   correction.kind === 'round' &&
   correction.clocks.some(
     ({ id, us }) =>
-      isFar(correction.event.average - us) &&
+      isLargeAdjustment(correction.event.average - us, correction.limits) &&
       !correction.answers.some(({ kind, node }) => kind === 'berkeley.adjusted' && node === id),
   );

@@ -1,6 +1,6 @@
 /** The contents of a journal. The web UI imports these types, but not the code that cuts a history. */
 
-import type { ClockSample, Convergence } from './clock-episodes.ts';
+import type { ClockSample, CloseUp, Convergence } from './clock-episodes.ts';
 import type { Change } from './entries.ts';
 import type { Election, Partition, Switch } from './leader-episodes.ts';
 import type { LockEpisode } from './lock-episodes.ts';
@@ -17,6 +17,8 @@ export type EpisodeKind = Episode['kind'];
 export interface OffsetCurve {
   readonly intervalUs: number;
   readonly samples: readonly ClockSample[];
+  /** The newest one for each clock algorithm, discipline and period, oldest first. */
+  readonly closeUps?: readonly CloseUp[];
 }
 
 /** A journal, or the part of it that a reader lacks. */

@@ -1,8 +1,9 @@
 /** Finds the line from which a node read another clock, and the recorded exchanges to which it was fitted. */
 
-import { defaults } from '../../algorithms/clocks/berkeley/types.ts';
 import { maxDivergenceRate } from '../../algorithms/clocks/estimation/offset-bounds.ts';
 import { maxExchanges } from '../../algorithms/clocks/estimation/track.ts';
+import { ppm } from '../../core/time.ts';
+import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
 import { arrivalOf } from '../steps/pictures.ts';
 import type { Decision, Fit, RecordedMessage } from './episodes.ts';
@@ -31,10 +32,10 @@ const valueAt = ({ ahead, rate, at }: Fitted, rawUs: number): number => ahead + 
 const residualOf = ({ at, high, low }: Exchange, line: Fitted): number => (high + low) / 2 - valueAt(line, at);
 
 /** How far a round's reading is above its line. No event has that, so this repeats `evaluateFit`. */
-function findShift(line: Fitted, heard: readonly Exchange[], newest: Exchange, ageUs: number): number {
+function findShift(line: Fitted, heard: readonly Exchange[], newest: Exchange, ageUs: number, rhoPpm: number): number {
   const nowUs = newest.at + ageUs;
   const lineUs = valueAt(line, nowUs);
-  const driftOf = ({ at }: Exchange): number => ((nowUs - at) * maxDivergenceRate(defaults.rho)) / 1e6;
+  const driftOf = ({ at }: Exchange): number => ((nowUs - at) * maxDivergenceRate(ppm(rhoPpm))) / 1e6;
   const lowUs = Math.max(...heard.map((one) => one.low - driftOf(one)));
   const highUs = Math.min(...heard.map((one) => one.high + driftOf(one)));
   return Math.min(Math.max(lineUs, lowUs), highUs) - lineUs;
@@ -51,7 +52,12 @@ function findAge({ kind, event }: Decision, of: number, messages: readonly Recor
 }
 
 /** `lines` are those of one pair of nodes. Each has only the exchanges since the one before. */
-function toFit(decision: Decision, lines: readonly Fitted[], messages: readonly RecordedMessage[]): Fit | undefined {
+function toFit(
+  decision: Decision,
+  lines: readonly Fitted[],
+  messages: readonly RecordedMessage[],
+  { rhoPpm }: ClockLimits,
+): Fit | undefined {
   const line = lines.at(-1) as Fitted;
   const newest = line.heard.at(-1);
   if (newest === undefined || line.trueUs < decision.event.trueUs - sameDecisionUs) return undefined;
@@ -61,7 +67,7 @@ function toFit(decision: Decision, lines: readonly Fitted[], messages: readonly 
   const shiftUs =
     decision.kind === 'exchange' && decision.newestUs !== null
       ? decision.event.by - decision.newestUs + residualOf(newest, line) - (line.rate * ageUs) / 1e6
-      : findShift(line, known, newest, ageUs);
+      : findShift(line, known, newest, ageUs, rhoPpm);
   const readings = known
     .slice(-line.exchanges)
     .map((one) => [Math.round(residualOf(one, line) - shiftUs), Math.round((one.high - one.low) / 2)] as const);
@@ -72,6 +78,7 @@ export function findFit(
   decision: Decision,
   events: readonly ConsoleEvent[],
   messages: readonly RecordedMessage[],
+  limits: ClockLimits,
 ): Fit | undefined {
   const { kind, event } = decision;
   if (kind !== 'round' && kind !== 'exchange') return undefined;
@@ -80,7 +87,7 @@ export function findFit(
       one.kind === 'clock.fitted' && one.node === event.node && one.trueUs < event.trueUs + sameDecisionUs,
   );
   const fits = [...Map.groupBy(own, ({ of }) => of).values()].flatMap(
-    (lines) => toFit(decision, lines, messages) ?? [],
+    (lines) => toFit(decision, lines, messages, limits) ?? [],
   );
   const surpriseOf = ({ readings }: Fit): number => Math.abs(readings.at(-1)?.[0] ?? 0);
   return fits.sort((a, b) => surpriseOf(b) - surpriseOf(a))[0];

@@ -3,12 +3,22 @@
  * journal, and each page has a copy of it. So a late page has the same entries as one that watched.
  */
 
-import type { Change, ClockSample, Entry, Episode, EpisodeKind, JournalPart, OffsetCurve } from './episodes.ts';
+import type {
+  Change,
+  ClockSample,
+  CloseUp,
+  Entry,
+  Episode,
+  EpisodeKind,
+  JournalPart,
+  OffsetCurve,
+} from './episodes.ts';
 
 export const maxEpisodes = 300;
 export const maxChanges = 1_000;
 /** With more errors than this, the curve keeps every second sample. Eight nodes reach it after about 40 minutes. */
 const maxCurveValues = 20_000;
+const maxCloseUps = 6;
 const emptyCurve: OffsetCurve = { intervalUs: 1_000_000, samples: [] };
 
 const localKinds: readonly Change['kind'][] = ['link-fault', 'clock-fault', 'switched'];
@@ -24,15 +34,18 @@ export interface JournalUpdate extends JournalPart {
 }
 
 const byTime = (a: Entry, b: Entry): number => a.fromUs - b.fromUs || a.id - b.id;
+const canCauseOthers = ({ kind }: Episode): number => Number(kind === 'switch' || kind === 'partition');
 /** The order in which two kinds of episode are noticed differs between a live cluster and its recording. */
 const byTimeAndKind = (a: Episode, b: Episode): number =>
-  a.fromUs - b.fromUs || a.kind.localeCompare(b.kind) || a.id - b.id;
+  a.fromUs - b.fromUs || canCauseOthers(b) - canCauseOthers(a) || a.kind.localeCompare(b.kind) || a.id - b.id;
 
 /** Returns the list with the `added` entries in place of their earlier forms. */
 function withEntries<E extends Entry>(entries: readonly E[], added: readonly E[]): E[] {
   const ids = new Set(added.map(({ id }) => id));
   return [...entries.filter(({ id }) => !ids.has(id)), ...added];
 }
+
+const settingOf = ({ setup, limits }: CloseUp): string => [setup.clock, setup.discipline, limits.periodUs].join();
 
 /** Each list is oldest first, and stays the same object until it changes. So does each entry. */
 export class Journal implements JournalPart {
@@ -91,6 +104,11 @@ export class Journal implements JournalPart {
     this.#extendCurve({ intervalUs: isFull ? 2 * intervalUs : intervalUs, samples: [sample] });
   }
 
+  putCloseUp(closeUp: CloseUp): void {
+    const others = this.curve.closeUps?.filter((one) => settingOf(one) !== settingOf(closeUp)) ?? [];
+    this.curve = { ...this.curve, closeUps: [...others, closeUp].slice(-maxCloseUps) };
+  }
+
   /** Brings a copy up to date. */
   add({ episodes, changes, curve, episodeIds, droppedEpisodes = this.droppedEpisodes }: JournalUpdate): void {
     this.droppedEpisodes = droppedEpisodes;
@@ -98,6 +116,7 @@ export class Journal implements JournalPart {
     if (episodes.length > 0) this.episodes = withEntries(this.episodes, episodes).sort(byTimeAndKind);
     if (changes.length > 0) this.changes = withEntries(this.changes, changes).sort(byTime).slice(-maxChanges);
     if (curve.samples.length > 0) this.#extendCurve(curve);
+    for (const closeUp of curve.closeUps ?? []) this.putCloseUp(closeUp);
   }
 
   clear(): void {
@@ -111,6 +130,7 @@ export class Journal implements JournalPart {
     const lastUs = this.curve.samples.at(-1)?.atUs ?? Number.NEGATIVE_INFINITY;
     const isOnGrid = ({ atUs }: ClockSample): boolean => atUs % intervalUs === 0;
     const kept = intervalUs === this.curve.intervalUs ? this.curve.samples : this.curve.samples.filter(isOnGrid);
-    this.curve = { intervalUs, samples: kept.concat(samples.filter((one) => one.atUs > lastUs && isOnGrid(one))) };
+    const added = samples.filter((one) => one.atUs > lastUs && isOnGrid(one));
+    this.curve = { ...this.curve, intervalUs, samples: kept.concat(added) };
   }
 }

@@ -10,14 +10,22 @@ export class JournalReader {
 
   /** Returns all that the viewer lacks, or `undefined` if it lacks nothing. */
   next(journal: Journal): JournalUpdate | undefined {
-    const { intervalUs, samples: allSamples } = journal.curve;
+    const { intervalUs, samples: allSamples, closeUps = [] } = journal.curve;
     const samples = allSamples.slice(allSamples.findLastIndex(({ atUs }) => atUs <= this.#sampledUs) + 1);
     this.#sampledUs = samples.at(-1)?.atUs ?? this.#sampledUs;
+    // A close-up goes with the next samples.
+    const unsent = samples.length === 0 ? [] : closeUps.filter((one) => !this.#sent.has(one));
+    for (const closeUp of unsent) this.#sent.add(closeUp);
     const index = this.#takeIndex(journal);
     const episodes = this.#takeUnsent(journal.episodes);
     const changes = this.#takeUnsent(journal.changes);
     if (index === undefined && samples.length + episodes.length + changes.length === 0) return undefined;
-    return { ...index, episodes, changes, curve: { intervalUs, samples } };
+    return {
+      ...index,
+      episodes,
+      changes,
+      curve: { intervalUs, samples, ...(unsent.length > 0 && { closeUps: unsent }) },
+    };
   }
 
   #takeIndex({ episodes, droppedEpisodes }: Journal): Partial<JournalUpdate> | undefined {

@@ -1,6 +1,7 @@
 /** What the cutters of episodes know of the last minutes, and the journal into which they write. */
 
 import type { NodeId } from '../../core/protocol.ts';
+import { type ClockLimits, clockLimitsOf, type LimitSettings } from '../../runtime/clock-limits.ts';
 import { type HistoryEvent, isNote } from '../../runtime/history.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import { LockFacts, type LockSettings } from '../lock/facts.ts';
@@ -10,6 +11,8 @@ import type { Change } from './episodes.ts';
 import { Journal } from './journal.ts';
 
 export type JournalNode = Pick<NodeRecord, 'id' | 'name' | 'role'>;
+/** The configured clock algorithm, and the settings of each. */
+export type ClockSettings = LimitSettings & Pick<SetupView, 'clock'>;
 
 /** An episode can reach back this far from the event with which it is noticed: half a minute in the default cluster. */
 const maxRecentEvents = 3_000;
@@ -23,6 +26,7 @@ export class RecentPast {
   readonly bars = new ObservedBars(barRetentionUs);
   /** The cutters see the lock as it was before each event. */
   readonly lock: LockFacts;
+  readonly clockSettings: ClockSettings;
   /** The algorithms of the newest switch, or those with which the cluster started. */
   setup: SetupView | null = null;
   /** Before this time, the events of some nodes are missing. The journal begins here. */
@@ -32,10 +36,15 @@ export class RecentPast {
   #eventCount = 0;
   #lastEpisodeId = 0;
 
-  constructor(nodes: readonly JournalNode[], lock: LockSettings) {
+  constructor(nodes: readonly JournalNode[], lock: LockSettings, clockSettings: ClockSettings) {
+    this.clockSettings = clockSettings;
     this.nodes = nodes;
     this.members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
     this.lock = new LockFacts(this.members, lock);
+  }
+
+  get clockLimits(): ClockLimits {
+    return clockLimitsOf(this.clockSettings, this.setup ?? this.clockSettings);
   }
 
   nextEpisodeId(): number {

@@ -3,8 +3,16 @@ import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
 
 export interface RecordedRound {
   readonly event: ConsoleEventOf<'berkeley.round-finished'>;
-  /** The clocks that the leader read, and its own, in the order of their ids. `us` is the offset from the leader. */
-  readonly clocks: readonly { readonly id: number; readonly us: number; readonly isLeftOut: boolean }[];
+  /** The clocks that the leader read, and its own, in the order of their ids. */
+  readonly clocks: readonly ReadClock[];
+}
+
+interface ReadClock {
+  readonly id: number;
+  /** The offset from the leader. */
+  readonly us: number;
+  readonly roundTripUs: number;
+  readonly isLeftOut: boolean;
 }
 
 /** Omits a round whose readings are not all among the events. */
@@ -16,11 +24,16 @@ export function roundsIn(events: readonly ConsoleEvent[]): readonly RecordedRoun
     if (event.kind !== 'berkeley.round-finished') return [];
     sampled.delete(event.node);
     // The leader records its readings directly before their result.
-    const readings = [...own, { of: event.node, offset: 0 }].slice(-event.heard);
+    const readings = [...own, { of: event.node, offset: 0, roundTrip: 0 }].slice(-event.heard);
     if (readings.length < event.heard) return [];
     // Without `counted`, only the clocks from which the rule chose are known.
     const counted = event.counted?.map(({ of }) => of) ?? event.averaged;
-    const clocks = readings.map(({ of, offset }) => ({ id: of, us: offset, isLeftOut: !counted.includes(of) }));
+    const clocks = readings.map(({ of, offset, roundTrip }) => ({
+      id: of,
+      us: offset,
+      roundTripUs: roundTrip,
+      isLeftOut: !counted.includes(of),
+    }));
     return [{ event, clocks: clocks.sort((a, b) => a.id - b.id) }];
   });
 }

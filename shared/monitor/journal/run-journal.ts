@@ -42,7 +42,8 @@ export class RunJournal {
     this.#checker = checker ?? new RunChecker({ election, faults, isFromConsole, hasJournal: true });
     this.#ownsChecker = checker === undefined;
     this.#pauseNotes = listPauseNotes(run).toReversed();
-    this.writer = new JournalWriter(scenario.nodes, { mutex: mutex ?? mutexConfigOf({}), election, faults });
+    const lock = { mutex: mutex ?? mutexConfigOf({}), election, faults };
+    this.writer = new JournalWriter(scenario.nodes, lock, configOf(scenario, 'member'));
     this.writer.assumeSetup(firstSetupOf(scenario));
   }
 

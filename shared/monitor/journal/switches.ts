@@ -1,5 +1,7 @@
 /** Cuts out each switch of algorithms, and keeps the setup of the past up to date. */
 
+import type { Duration } from '../../core/time.ts';
+import { clockLimitsOf } from '../../runtime/clock-limits.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import { choiceOf, isSameChoice } from '../../runtime/node/setup.ts';
 import type { SetupView } from '../frames/records.ts';
@@ -47,8 +49,14 @@ export class SwitchCutter implements Cutter {
     if (number >= (past.setup?.number ?? 0)) past.setup = setup;
     if (isKnown || number <= (before?.number ?? 0)) return;
     this.#update({ isOver: true });
-    const cause = this.#changes.add('switched', fromUs, [toRecord(event)], { before });
+    const cause = this.#changes.add('switched', fromUs, [toRecord(event)], { before: this.#withPeriod(before, setup) });
     this.#episode = { ...past.beginEpisode('switch', fromUs, cause), setup, before, absences: [], events: [] };
+  }
+
+  /** A setup has no period until one is switched, but the change must name the old one. */
+  #withPeriod(before: SetupView | null, next: SetupView): SetupView | null {
+    if (before === null || next.period === undefined) return before;
+    return { ...before, period: clockLimitsOf(this.#past.clockSettings, before).periodUs as Duration };
   }
 
   advanceTo(atUs: number): void {

@@ -10,6 +10,7 @@ import { type HistoryEvent, isNote } from '../../runtime/history.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import { isAboutLock, type LockFacts, type LockSettings } from '../lock/facts.ts';
 import { ChangeCutter } from './changes.ts';
+import { CloseUpCutter } from './close-ups.ts';
 import { ConvergenceCutter } from './convergences.ts';
 import { CrashCutter } from './crashes.ts';
 import { CrowdCutter } from './crowds.ts';
@@ -19,7 +20,7 @@ import { LinkChangeCutter } from './link-changes.ts';
 import { LockRecorder } from './lock-recorder.ts';
 import { OverlapCutter } from './overlaps.ts';
 import { PartitionCutter } from './partitions.ts';
-import { type Cutter, type JournalNode, RecentPast } from './recent-past.ts';
+import { type ClockSettings, type Cutter, type JournalNode, RecentPast } from './recent-past.ts';
 import { SwitchCutter } from './switches.ts';
 
 /** The cutters see the time pass in steps of this length. They are the same however often the caller advances. */
@@ -35,8 +36,8 @@ export class JournalWriter {
   readonly #cutters: readonly Cutter[];
   #nextStepUs = 0;
 
-  constructor(nodes: readonly JournalNode[], lock: LockSettings) {
-    const past = new RecentPast(nodes, lock);
+  constructor(nodes: readonly JournalNode[], lock: LockSettings, clocks: ClockSettings) {
+    const past = new RecentPast(nodes, lock, clocks);
     const changes = new ChangeCutter(past);
     const partitions = new PartitionCutter(past);
     this.lockFacts = past.lock;
@@ -51,6 +52,7 @@ export class JournalWriter {
       partitions,
       new SwitchCutter(past, changes),
       this.#convergences,
+      new CloseUpCutter(past),
       this.#recorder,
       new CrashCutter(past, this.#recorder),
       this.#crowds,

@@ -17,6 +17,8 @@ function calculate(name: string, terms: readonly number[]): number {
 /** A sum needs one unit, but the user has given a large jump in minutes. */
 export const noteMinutes = (us: number): string => (Math.abs(us) < 120e6 ? '' : ` (${describeDuration(us)})`);
 
+export type Formatter = ReturnType<typeof formatterFor>;
+
 /** Formats microseconds in `unit`, rounded to `unitUs`. */
 export function formatterFor(unitUs: number, unit: 'ms' | 's' = 'ms') {
   /** A half is rounded away from zero, as by a calculator. */

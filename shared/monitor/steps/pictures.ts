@@ -92,8 +92,10 @@ export interface ChartPicture {
   /** The names of the vertical axis and of the time axis. */
   readonly title: string;
   readonly timeTitle?: string;
-  /** The vertical axis goes this far in both directions. By default it fits the lines. */
-  readonly reachUs?: number;
+  /** The vertical axis covers at least this range. */
+  readonly rangeUs?: number;
+  /** A vertical bar between two offsets. */
+  readonly spread?: { readonly position: number; readonly lowUs: number; readonly highUs: number };
   /** The end of the lines at which their names stand. */
   readonly namesAt: 'start' | 'end';
   readonly lines: readonly ChartLine[];
@@ -103,8 +105,6 @@ export interface ChartPicture {
   readonly times: readonly ChartLabel[];
   /** What was done to the cluster. */
   readonly marks: readonly ChartLabel[];
-  /** Where the time axis changes its scale. At a break, it also leaves out time. */
-  readonly gap?: (ChartLabel & { readonly isBreak: boolean }) | undefined;
 }
 
 export interface ChartLabel {
@@ -116,11 +116,8 @@ export interface ChartLine {
   readonly name: string;
   /** Replaces the name where there is space. */
   readonly label?: string;
-  readonly isUnnamed?: boolean;
   readonly hue: number;
   readonly isDevice: boolean;
-  /** A line that was not measured is thin. */
-  readonly isComputed?: boolean;
   /** `us` is `null` where the clock does not run, or is not known. */
   readonly points: readonly { readonly position: number; readonly us: number | null }[];
 }

@@ -2,6 +2,7 @@
 
 import type { Episode } from '../../monitor/journal/episodes.ts';
 import { chartOfRun } from '../../monitor/steps/clocks/charts.ts';
+import { explainCloseUp } from '../../monitor/steps/clocks/close-up.ts';
 import { drawChart } from '../../monitor/steps/clocks/draw-chart.ts';
 import { drawRing } from '../../monitor/steps/draw-ring.ts';
 import type { Picture } from '../../monitor/steps/pictures.ts';
@@ -23,6 +24,7 @@ export interface Figure extends Omit<StoryStep, 'picture'> {
 const width = 800;
 const fontSize = 13;
 const chartWidth = 720;
+const chartCaption = 'A clock that is ahead of true time has a positive offset. A dashed line is a device.';
 /** A printer would make the page's background grey. */
 const colour = (name: string): string => (name === 'panel' ? 'white' : (lightPalette[name] ?? 'none'));
 
@@ -53,8 +55,17 @@ export const drawEpisode = (episode: Episode, { cast }: ReportedRun): readonly F
       })),
     );
 
+/** One figure of a few ordinary rounds for each setting of the clocks that had teeth. */
+export const drawCloseUps = ({ curve, cast, startUs }: ReportedRun): readonly Figure[] =>
+  (curve.closeUps ?? []).map((closeUp) => {
+    const { picture, ...words } = explainCloseUp(closeUp, cast, startUs);
+    return { ...words, svg: drawChart(picture, { width: chartWidth, height: 260, colour, maxMarkRows: 2 }) };
+  });
+
 /** Returns `undefined` if no clock has run yet. */
-export function drawOffsets(run: ReportedRun): string | undefined {
+export function drawOffsets(run: ReportedRun): Figure | undefined {
   const chart = chartOfRun(run, run.cast, run.startUs);
-  return chart && drawChart(chart, { width: chartWidth, height: 340, colour });
+  if (chart === undefined) return undefined;
+  const svg = drawChart(chart, { width: chartWidth, height: 380, colour });
+  return { svg, text: '', note: [chartCaption, ...chart.omissions].join(' ') };
 }

@@ -9,8 +9,9 @@ import type { RuntimeName } from '../../monitor/frames/live-frames.ts';
 import type { Episode } from '../../monitor/journal/episodes.ts';
 import { describeSetup, titleOf } from '../../monitor/steps/algorithms.ts';
 import { tellerOf } from '../../monitor/steps/tell.ts';
+import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import { type Entry, keepTogether, tag, writeGiven } from '../exercises/record.ts';
-import { drawEpisode, drawOffsets, type Figure } from './figures.ts';
+import { drawCloseUps, drawEpisode, drawOffsets, type Figure } from './figures.ts';
 import { type ReportedRun, timeOfDayIn } from './run.ts';
 
 export const reportTitle = 'Report of a run';
@@ -47,17 +48,23 @@ function describeTime(run: ReportedRun, atUs: number): string {
   return run.wall === undefined ? elapsed : `${timeOfDayIn(run, atUs)} UTC, ${elapsed}`;
 }
 
+const describeDrift = ({ drifts, rhoPpm }: ClockLimits): string =>
+  `ρ = ${rhoPpm / 1e6}${drifts === 'large' ? ', about 100 times a real quartz’s' : ''}`;
+
 function writeCluster(run: ReportedRun): string {
   const { cast, episodes, wall, startUs, endUs, runtime } = run;
   const setup = episodes.find((episode) => episode.setup !== null)?.setup ?? run.setup;
   const algorithms = setup === null ? [] : describeSetup(setup, run.hasFixedLeader === true);
   const listNodes = (role: string) => cast.nodes.flatMap((one) => (one.role === role ? one.label : [])).join(', ');
+  const limits = episodes.find((episode) => episode.kind === 'convergence')?.limits;
   const day = wall === undefined ? '' : new Date(wallTimeAt(wall, startUs) / 1e3).toISOString().slice(0, 10);
   const facts = [
     ['Members', listNodes('member')],
     ['Devices', listNodes('device')],
     ['Shared resource', listNodes('ledger')],
     ['First algorithms', algorithms.map(({ part, title }) => `${title} (${part})`).join('; ')],
+    ['First period', limits === undefined ? '' : describeDuration(limits.periodUs)],
+    ['Assumed drift', limits === undefined ? '' : describeDrift(limits)],
     ['Start', day && `${day}, ${timeOfDayIn(run, startUs)} UTC`],
     ['Length', describeDuration(endUs - startUs)],
     ['Run', runtime === undefined ? 'recorded' : places[runtime]],
@@ -97,9 +104,13 @@ function writeFigure({ svg, text, note, working = [] }: Figure): string {
   return ['<figure class="wide">', text && tag('p', text), svg, ...below, '</figure>'].filter(Boolean).join('');
 }
 
-const chartCaption = 'A clock that is ahead of true time has a positive offset. A dashed line is a device.';
+function writeCloseUps(run: ReportedRun): readonly string[] {
+  const [first, ...others] = drawCloseUps(run).map(writeFigure);
+  return first === undefined ? [] : [keepTogether('<h2>A close-up of the sawtooth</h2>', first), ...others];
+}
+
 const legend =
-  'In the diagrams below, time runs from left to right, not to scale. A dashed arrow is a message that was not delivered. A pale bar is a wait for the lock. A dark bar is a leader, or under “Lock” a holder.';
+  'In the diagrams of messages below, time runs from left to right, not to scale. A dashed arrow is a message that was not delivered. A pale bar is a wait for the lock. A dark bar is a leader, or under “Lock” a holder.';
 
 function writeEpisode(episode: Episode, number: number, run: ReportedRun, note: string): readonly string[] {
   const { fromUs, cause, isOver } = episode;
@@ -124,13 +135,12 @@ const toAscii = (html: string): string => html.replaceAll(/\P{ASCII}/gu, (symbol
 
 export function writeRunReport(run: ReportedRun, choices: Choices = noChoices): Entry {
   const episodes = run.episodes.filter((episode) => !choices.isLeftOut(episode));
-  const svg = drawOffsets(run);
+  const offsets = drawOffsets(run);
   const sections = [
     writeCluster(run),
     ...listGaps(run, run.episodes.length - episodes.length).map((gap) => tag('p', gap, 'note')),
-    ...(svg
-      ? [keepTogether('<h2>The offsets of the clocks</h2>', writeFigure({ svg, text: '', note: chartCaption }))]
-      : []),
+    ...(offsets ? [keepTogether('<h2>The offsets of the clocks</h2>', writeFigure(offsets))] : []),
+    ...writeCloseUps(run),
     ...writeChanges(run),
     tag('p', legend, 'note'),
     ...episodes.flatMap((episode, i) => writeEpisode(episode, i + 1, run, choices.noteOf(episode).trim())),

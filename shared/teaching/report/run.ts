@@ -30,7 +30,9 @@ export interface ReportedRun extends ReportedCluster, JournalPart, Pick<Journal,
 export function captureRun(journal: Journal, cluster: ReportedCluster, untilUs = Number.MAX_VALUE): ReportedRun {
   const episodes = journal.episodes.filter(({ fromUs }) => fromUs <= untilUs);
   const changes = journal.changes.filter(({ fromUs }) => fromUs <= untilUs);
-  const curve = { ...journal.curve, samples: journal.curve.samples.filter(({ atUs }) => atUs <= untilUs) };
+  const samples = journal.curve.samples.filter(({ atUs }) => atUs <= untilUs);
+  const closeUps = journal.curve.closeUps?.filter(({ fromUs }) => fromUs <= untilUs) ?? [];
+  const curve = { ...journal.curve, samples, closeUps };
   const timesUs = [
     ...episodes.flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
     ...changes.map(({ fromUs }) => fromUs),

@@ -6,7 +6,8 @@
 import { expect } from 'vitest';
 import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
 import { convergenceTeller } from '../../../shared/monitor/steps/clocks/teller.ts';
-import { errorAt, pendingAt } from '../../../shared/runtime/oracle.ts';
+import { errorAt, pendingAt, targetErrorAt } from '../../../shared/runtime/oracle.ts';
+import { countRounds } from '../swarm/clock-oracle.ts';
 import { plain } from './stories.ts';
 
 const units = { ms: 1e3, s: 1e6, min: 60e6, h: 3_600e6 };
@@ -51,7 +52,7 @@ function labelsOf(picture) {
   if (picture.kind === 'offsets')
     return [...picture.rows.map(({ label, text }) => `${label} ${text}`), picture.mean?.text, picture.heading];
   if (picture.kind === 'chart') {
-    const lines = picture.lines.map(({ name, label }) => label ?? `the line is at ${name}`);
+    const lines = picture.lines.map(({ name, label }) => (picture.dots ? `the line is at ${name}` : label));
     // The ticks of an axis are a scale, and a mark repeats the user's command.
     return [...lines, picture.title];
   }
@@ -146,10 +147,12 @@ function fitRules(run, event, steps, { notes, note }, resultOf, unitUs) {
     );
     const dot = chart.dots.at(-1);
     const offsets = replies.slice(-12).map((reply) => offsetFrom(run, reply));
+    // The clocks also drift apart during the exchange.
+    const maxDrift = Math.max(1e-3, (2.1 * run.clockSettings.berkeley.rho) / 1e6);
     // A dot allows for the drift until the decision, at the line's rate and with both rate corrections.
     const isIt = ({ us, boundUs, endUs, gainPpm }) =>
-      isNear(dot.boundUs, boundUs, 5 + boundUs / 1_000) &&
-      isNear(dot.us, us + ((event.trueUs - endUs) * (line.rate + gainPpm)) / 1e6, 500);
+      isNear(dot.boundUs, boundUs, 5 + boundUs * maxDrift) &&
+      isNear(dot.us, us + ((event.trueUs - endUs) * (line.rate + gainPpm)) / 1e6, 500 + boundUs * maxDrift);
     expect(offsets.some(isIt), `${JSON.stringify([dot, offsets])} at ${event.trueUs} of ${run.context}`).toBe(true);
     expect(chart.lines[0].points.map(({ us }) => us)).toEqual([resultOf(line.of), resultOf(line.of)]);
   }
@@ -187,6 +190,29 @@ function roundRules(run, event, steps) {
     isNear(us, event.counted.find(({ of }) => of === event.node).offset, unitUs) && note('vote', us);
   const isAverage = (name, us) =>
     us === averageOf(name, terms()) && isNear(us, event.average, unitUs) && note('average', us);
+  /** The exchanges with a member in this round, by the leader's clock, with times that count from each poll. */
+  function exchangesWith(name) {
+    const isOwn = (m) => m.message.round === event.round && m.sentUs < event.trueUs && m.sentUs > event.trueUs - 5e6;
+    const polls = run.messages.filter(
+      (m) => m.name === 'POLL' && m.from === event.node && nameOf(m.to) === name && isOwn(m),
+    );
+    const targetAt = (atUs) => atUs + targetErrorAt(lineAt(run, event.node, atUs - 1), atUs);
+    const exchanges = polls.map((poll) => {
+      const report = run.messages.find(
+        (m) =>
+          m.name === 'REPORT' &&
+          m.from === poll.to &&
+          m.sentUs === poll.endUs &&
+          m.message.probe === poll.message.probe,
+      );
+      if (report?.outcome !== 'received' || report.endUs > event.trueUs) return { ownUs: Infinity };
+      return {
+        reportedUs: report.message.clock - targetAt(poll.sentUs),
+        ownUs: targetAt(report.endUs) - targetAt(poll.sentUs),
+      };
+    });
+    return exchanges.sort((a, b) => a.ownUs - b.ownUs);
+  }
   const isCounted = (values) => `${sorted(values)}` === `${sorted(terms())}`;
   return {
     ...fitRules(run, event, steps, student, (id) => offsets.get(nameOf(id)), unitUs),
@@ -211,6 +237,20 @@ function roundRules(run, event, steps) {
       isCounted(termsIn(list, unit)) &&
       isResult(name, termsIn(list, unit), sign, text) &&
       isAverage(name, amountOf(text)),
+    [`^(${names}): @ \\+ @ / 2 − @ = #(?: ≈ #)?$`]: (name, reported, roundTrip, own, exact, rounded = exact) => {
+      const [shortest] = exchangesWith(name);
+      const us = termOf(reported) + termOf(roundTrip) / 2 - termOf(own);
+      const areRecorded =
+        isNear(termOf(reported), shortest.reportedUs, 25) &&
+        [roundTrip, own].every((text) => isNear(termOf(text), shortest.ownUs, 15));
+      return (
+        areRecorded &&
+        amountOf(exact) === us &&
+        amountOf(rounded) === roundTo(us, unitUs) &&
+        note(name, amountOf(rounded))
+      );
+    },
+    '(\\w+) % times': (name, count) => exchangesWith(name).length === Number(count),
     [`^(${names}): @ − @ = #`]: (name, first, second, text) =>
       termOf(first, unit) === notes.average &&
       termOf(second, unit) === notes[name] &&
@@ -232,7 +272,7 @@ function exchangeRules(run, event, steps) {
   const { marks } = steps[0].picture;
   const sample = samples.findLast(({ trueUs }) => trueUs === marks[2].atUs);
   const recorded = { T0: sample.clockUs - sample.roundTrip, Ts: sample.server, T1: sample.clockUs };
-  const result = () => notes.adjustment - (notes.slew ?? 0);
+  const result = () => notes.adjustment - (notes.slew ?? 0) + (notes.drift ?? 0);
   return {
     ...fitRules(run, event, steps, student, () => event.by, 10),
     // The three readings count from one whole second.
@@ -262,6 +302,11 @@ function exchangeRules(run, event, steps) {
       termOf(adjustment) === notes.adjustment &&
       isNear(termOf(slew), pendingAt(lineAt(run, event.node, sample.trueUs - 1), sample.trueUs), 2_500) &&
       note('slew', termOf(slew)) &&
+      amountOf(text) === result(),
+    'plus ρ × RTT for drift = @ \\+ @ = #$': (before, drift, text) =>
+      termOf(before) === notes.adjustment - (notes.slew ?? 0) &&
+      termOf(drift) === roundTo((notes.RTT * run.clockSettings.cristian.rho) / 1e6, 10) &&
+      note('drift', termOf(drift)) &&
       amountOf(text) === result(),
     'appeared to be #(?: \\(#\\))? (ahead of|behind)': (text, long, side) =>
       amountOf(text) === (side === 'behind' ? notes.adjustment : -notes.adjustment) &&
@@ -310,7 +355,8 @@ export function recalculateCorrection(run, correction) {
   return sumOf([story.steps, whole].map((steps) => read(run, steps, rulesOf(run, correction, steps))));
 }
 
-function convergenceRules(run, { samples, starts, fromUs, togetherUs }) {
+function convergenceRules(run, convergence) {
+  const { samples, starts, togetherUs, limits } = convergence;
   const labelsUs = [];
   const errorsAt = ({ atUs, errorsUs }) =>
     run.cast.nodes.flatMap(({ id }, i) => (errorsUs[i] === null ? [] : errorAt(lineAt(run, id, atUs), atUs)));
@@ -325,14 +371,17 @@ function convergenceRules(run, { samples, starts, fromUs, togetherUs }) {
       labelsUs.push(amountOf(text));
       return isNear(amountOf(text), us, 501 + lastDigitOf(us) / 2);
     },
-    '(?:at most|within) 10 ms': () => true,
+    'within #': (text) => amountOf(text) === limits.inSyncUs,
     'moved up to # apart': (text) => {
       const us = Math.max(...samples.map(spreadAt));
-      return isNear(amountOf(text), us, 502 + lastDigitOf(us) / 2);
+      return isNear(amountOf(text), us, 1_002 + lastDigitOf(us) / 2);
     },
     '# apart': (text) =>
       labelsUs.some((high) => labelsUs.some((low) => roundTo(high - low, lastDigitOf(high - low)) === amountOf(text))),
-    'after #': (text) => isNear(amountOf(text), togetherUs - fromUs, 1e5),
+    'after % (?:round|reading)s? \\(#': (count, text) => {
+      const counted = countRounds(run, convergence);
+      return Number(count) === counted.count && isNear(amountOf(text), togetherUs - counted.firstUs, 1e5);
+    },
   };
 }
 

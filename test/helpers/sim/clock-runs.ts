@@ -4,7 +4,7 @@ import { decisionsIn } from '../../../shared/monitor/journal/corrections.ts';
 import { fitSpanUs } from '../../../shared/monitor/journal/fits.ts';
 import { messagesIn } from '../../../shared/monitor/journal/messages.ts';
 import { isShown } from '../../../shared/monitor/viewer-data.ts';
-import { clusterOf, journalRun, trueStateAt } from '../swarm/journal-run.ts';
+import { clusterOf, journalRun, limitsAt, trueStateAt } from '../swarm/journal-run.ts';
 import { recalculateConvergence, recalculateCorrection } from './calculator.ts';
 
 /** The parts of a page's store from which the Clocks view cuts an ordinary correction. */
@@ -19,16 +19,20 @@ export function pageOf(run) {
     decisions: decisionsIn(events),
     events: { between: (fromUs, toUs) => events.filter(({ trueUs }) => fromUs <= trueUs && trueUs <= toUs) },
     messages: { between: (fromUs, toUs) => messages.filter(({ sentUs }) => fromUs <= sentUs && sentUs <= toUs) },
-    snapshots: { at: (atUs) => ({ state: { nodes: nodesAt(atUs) } }) },
+    snapshots: {
+      at: (atUs) => ({ state: { nodes: nodesAt(atUs) } }),
+      between: (atUs) => [{ state: { clockLimits: limitsAt(run, atUs) } }],
+    },
   };
 }
 
 /** `tuning` is that of a scenario file. */
-export const clockRun = (edits, { clock, tuning = {}, size = 5, ...rest }) => {
+export const clockRun = (edits, { clock, tuning = {}, size = 5, drifts = 'real', ...rest }) => {
   const run = journalRun(edits, {
-    scenario: { ...clusterOf(size), tuning },
+    scenario: { ...clusterOf(size, drifts), tuning: drifts === 'large' ? { drifts, ...tuning } : tuning },
     instead: { clock, mutex: null },
     size,
+    drifts,
     ...rest,
   });
   return { ...run, context: `${run.context} with ${JSON.stringify(tuning)}` };

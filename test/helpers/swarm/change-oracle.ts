@@ -3,6 +3,7 @@ import { expect } from 'vitest';
 import { describeChangeInFull } from '../../../shared/monitor/frames/changes.ts';
 import { titleOf } from '../../../shared/monitor/steps/algorithms.ts';
 import { formatSigned, formatTimeSpan } from '../../../shared/monitor/steps/format.ts';
+import { clockLimitsOf } from '../../../shared/runtime/clock-limits.ts';
 import { plain } from '../sim/stories.ts';
 import { microsecondsOf, trueStateAt } from './journal-run.ts';
 
@@ -57,6 +58,7 @@ const parts = {
   'the election algorithm': 'election',
   'the election mode': 'mode',
   'the clock algorithm': 'clock',
+  'the clock discipline': 'discipline',
   'the lock': 'mutex',
 };
 
@@ -79,10 +81,21 @@ export function changeRules(run, change) {
     switched &&
     (run.history.findLast((e) => e.kind === 'node.switched' && e.node === switched.node && e.trueUs < fromUs) ??
       run.setup);
-  const switches = () =>
-    Object.entries(parts)
-      .filter(([, part]) => before[part] !== switched[part])
-      .map(([name, part]) => `${name} from ${titleOf(before[part] ?? 'off')} to ${titleOf(switched[part] ?? 'off')}`);
+  function switches() {
+    const titled = (name, part) =>
+      `${name} from ${titleOf(before[part] ?? 'off')} to ${titleOf(switched[part] ?? 'off')}`;
+    const periodOf = (setup) => plain(formatTimeSpan(clockLimitsOf(run.clockSettings, setup).periodUs));
+    const isOn = (test) => test(before) !== test(switched) && (test(switched) ? 'on' : 'off');
+    const [rate, sync] = [isOn((one) => one.discipline !== 'offset'), isOn((one) => one.sync !== 'off')];
+    const hasPeriod = switched.period !== undefined && periodOf(before) !== periodOf(switched);
+    return [
+      ...Object.entries(parts)
+        .filter(([, part]) => before[part] !== switched[part])
+        .map(([name, part]) => (part === 'discipline' && rate ? `rate correction ${rate}` : titled(name, part))),
+      ...(hasPeriod ? [`the period from ${periodOf(before)} to ${periodOf(switched)}`] : []),
+      ...(sync ? [`the synchronisation ${sync}`] : []),
+    ];
+  }
   function hasEnded(text) {
     const isFault = (e) => (e.verb === 'partition' ? 'the partition' : `the fault “${e.verb} ${e.how}”`) === text;
     const heals = run.history.filter(({ verb }) => verb === 'heal').map(({ trueUs }) => trueUs);

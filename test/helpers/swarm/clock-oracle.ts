@@ -5,9 +5,9 @@
 import { expect } from 'vitest';
 import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
 import { convergenceTeller } from '../../../shared/monitor/steps/clocks/teller.ts';
-import { errorAt } from '../../../shared/runtime/oracle.ts';
+import { errorAt, pendingAt } from '../../../shared/runtime/oracle.ts';
 import { expectTrueArithmetic, plain } from '../sim/stories.ts';
-import { arrowsIn, expectRecordedArrows, trueStateAt } from './journal-run.ts';
+import { arrowsIn, expectRecordedArrows, limitsAt, trueStateAt } from './journal-run.ts';
 
 const units = { ms: 1e3, s: 1e6, min: 60e6, h: 3_600e6 };
 const amount = '[+−]?[\\d.]+ (?:ms|s)(?: \\([^)]*\\))?';
@@ -79,7 +79,7 @@ const fitPatterns = {
   'The line gives .*|Its fit misses a bar, .*|That is (?:its adjustment|\\w+’s offset)': () => true,
 };
 
-function roundOracle(run, event, untilUs) {
+function roundOracle(run, event, { untilUs, limits }) {
   const { history, messages, cast } = run;
   const leader = cast.nameOf(event.node);
   const sampled = history.filter(
@@ -124,12 +124,24 @@ function roundOracle(run, event, untilUs) {
   const voteUs = event.counted.find(({ of }) => of === event.node)?.offset ?? 0;
   const isVote = (text) => isNear(text, voteUs, unitUs);
   const unread = cast.nodes.filter(({ id, role }) => role === 'member' && !idsWith(() => true).includes(id));
+  const startUs = history.findLast(
+    (e) =>
+      e.kind === 'berkeley.round-started' &&
+      e.node === event.node &&
+      e.round === event.round &&
+      e.trueUs <= event.trueUs,
+  )?.trueUs;
+  const polls = messages.filter(
+    (m) => m.name === 'POLL' && m.from === event.node && m.sentUs >= startUs && m.sentUs < event.trueUs,
+  );
+  const repeated = unique(polls.filter(({ message }) => message.probe > 0).map(({ to }) => to));
+  const hasSample = (id) => sampled.some(({ of }) => of === id);
   const title = `Round ${event.round}: `;
   const always = () => true;
   const patterns = {
     [`Round ${event.round} of the Berkeley algorithm`]: always,
     [`${title}${leader} adjusted (its own clock|the (?:other )?clocks|\\w+) to (?:${goal})`]: (moved) => {
-      const far = clocks.filter(({ by }) => Math.abs(by) > 10_000 + 1.5 * unitUs);
+      const far = clocks.filter(({ by }) => Math.abs(by) > limits.inSyncUs / 2 + 1.5 * unitUs);
       const only = moved.startsWith('the ') ? undefined : clockOf(moved === 'its own clock' ? leader : moved);
       return (
         far.every((one) => one.answer?.how !== undefined && one === (only ?? one)) &&
@@ -144,6 +156,23 @@ function roundOracle(run, event, untilUs) {
     [`From these times and the round trips, ${leader} estimates each clock’s offset`]: always,
     [`${leader} takes the ${rule} of the offsets(?: and leaves out (${names}))?`]: (leftOut) =>
       leftOut === undefined ? clocks.every(({ isCounted }) => isCounted) : are(({ isCounted }) => !isCounted)(leftOut),
+    [`The ${rule} leaves out (${names})`]: are(({ isCounted }) => !isCounted),
+    'It still gets an adjustment': () => clocks.some(({ isCounted }) => !isCounted),
+    [`${leader} repeats a POLL if its REPORT is slow or missing, so it polls (.*)`]: (list) =>
+      `${list.split(/, | and /).sort()}` ===
+      `${repeated.map((id) => `${cast.nameOf(id)} ${polls.filter(({ to }) => to === id).length} times`).sort()}`,
+    'It uses the shortest round trip': () => repeated.some(hasSample),
+    [`It gets no usable REPORT from (${names})`]: (text) =>
+      areNamed(
+        run,
+        text,
+        repeated.filter((id) => !hasSample(id)),
+      ),
+    // `test/helpers/sim/calculator.ts` compares these numbers with the messages.
+    [`Times count from when ${leader} sent the POLL, .*|offset = reported time .*|Each member has reported its time`]:
+      always,
+    [`(\\w+): \\S+ \\+ \\S+ / 2 − \\S+ = (${amount})(?: ≈ ${amount})?`]: (name, text) =>
+      isNear(text, clockOf(name).offset, 15),
     'Its own offset is 0': () => Math.abs(voteUs) <= unitUs / 2,
     [`${leader} is a new leader, so it counts as the group’s time, (${amount}), not as 0`]: isVote,
     [`group’s time = median of .* (${amount})`]: isVote,
@@ -261,9 +290,10 @@ function exchangeOracle(run, event, picture) {
     [`adjustment from this exchange = new time − T1 = .* = (${amount})`]: (text) => isNear(text, byUs, 15),
     [`minus the unfinished slew = .* = (${amount})`]: (text) => {
       const line = lineAt(run, event.node, sample.trueUs - 1);
-      const pendingUs = line.pendingUs - (errorAt(line, sample.trueUs) - line.errorUs);
+      const pendingUs = pendingAt(line, sample.trueUs);
       return isNear(text, byUs - pendingUs, 2_000);
     },
+    [`plus ρ × RTT for drift = .* = (${amount})`]: (text) => isNear(text, event.by, 20 + roundTripUs / 1_000),
     [`${client} adjusted its clock by (${amount})`]: (text) => isNear(text, event.by, 20 + roundTripUs / 1_000),
     [`${client} does not rely on this result, but (fits a line|combines) .*`]: (method) =>
       (method === 'combines') !== own.some((e) => e.kind === 'clock.fitted' && e.trueUs === event.trueUs),
@@ -322,7 +352,7 @@ export function expectTrueCorrection(run, correction, figure) {
     return expect(outcome).toBe(`${run.cast.nameOf(node)} adjusted no clocks. Reason: ${event.reason}`);
   const { patterns, expectPicture } =
     correction.kind === 'round'
-      ? roundOracle(run, event, correction.untilUs)
+      ? roundOracle(run, event, correction)
       : correction.kind === 'exchange'
         ? exchangeOracle(run, event, picture)
         : adjustmentOracle(run, event, correction.untilUs);
@@ -354,9 +384,30 @@ function errorsAt(run, atUs) {
   return new Map(running.map(({ id }) => [id, errorAt(lineAt(run, id, atUs), atUs)]));
 }
 
+/** The rounds or readings of a convergence, from the first that was refused or moved a clock by half the limit. */
+export function countRounds({ history }, { origin, fromUs, togetherUs, limits }) {
+  const during = history.filter(({ trueUs }) => trueUs >= fromUs && trueUs <= togetherUs);
+  const isLarge = (us) => Math.abs(us) > limits.inSyncUs / 2;
+  const fromFirst = (events, isFirst) => (events.some(isFirst) ? events.slice(events.findIndex(isFirst)) : []);
+  const offsetsOf = ({ node, trueUs }) =>
+    during.flatMap((e) => (e.kind === 'berkeley.sampled' && e.node === node && e.trueUs === trueUs ? e.offset : []));
+  const rounds = fromFirst(
+    during.filter(({ kind }) => kind === 'berkeley.round-finished' || kind === 'berkeley.round-refused'),
+    (e) => (e.reason ? origin !== 'start' : [0, ...offsetsOf(e)].some((us) => isLarge(e.average - us))),
+  );
+  if (rounds.length > 0) return { unit: 'round', count: rounds.length, firstUs: rounds[0].trueUs };
+  const readings = during.filter(({ kind }) => kind === 'cristian.read' || kind === 'marzullo.selected');
+  const first = readings.find(({ by }) => isLarge(by));
+  const counts = [...Map.groupBy(readings, ({ node }) => node).values()].map(
+    (own) => fromFirst(own, ({ by }) => isLarge(by)).length,
+  );
+  return first && { unit: 'reading', count: Math.max(...counts), firstUs: first.trueUs };
+}
+
 export function expectTrueConvergence(run, convergence) {
   const { history, cast } = run;
-  const { fromUs, samples, togetherUs, corrections } = convergence;
+  const { fromUs, samples, togetherUs, corrections, limits } = convergence;
+  const { inSyncUs } = limits;
   const where = `the ${convergence.origin} at ${fromUs} in ${run.context}`;
   const spreadAt = (atUs) => spreadOf([...errorsAt(run, atUs).values()]);
   const firstUs = samples[0].atUs;
@@ -366,6 +417,17 @@ export function expectTrueConvergence(run, convergence) {
       if (errorsUs[i] !== null)
         expect(Math.abs(errorsUs[i] - errorAt(lineAt(run, id, atUs), atUs)), where).toBeLessThanOrEqual(1);
       else expect(errorsAt(run, atUs).has(id), `${id} at ${atUs} of ${where}`).toBe(false);
+
+  // After a switch to a shorter period, the limit of the longer one may still apply.
+  const limitTimesUs = [fromUs, togetherUs ?? samples.at(-1).atUs];
+  const switchesUs = history.flatMap(({ kind, trueUs }) => (kind === 'node.switched' ? trueUs - 1 : []));
+  const recentUs = switchesUs.filter((us) => us < limitTimesUs[1] && us > fromUs - 2 * limitsAt(run, us).periodUs);
+  expect(
+    [...limitTimesUs, ...recentUs].map((us) => limitsAt(run, us)),
+    where,
+  ).toContainEqual(limits);
+  const switchAt = (atUs) => history.findLast(({ kind, trueUs }) => kind === 'node.switched' && trueUs <= atUs);
+  const apartUs = samples.find(({ atUs }) => spreadAt(atUs) > inSyncUs)?.atUs ?? firstUs;
 
   const happened = (test) =>
     history.filter((e) => e.trueUs >= fromUs && e.trueUs <= firstUs && test(e)).map(({ node }) => node);
@@ -377,8 +439,8 @@ export function expectTrueConvergence(run, convergence) {
     role === 'ledger' ? [] : history.find(({ kind, node }) => kind === 'clock.line' && node === id).errorUs,
   );
   /** Each end of a spread is rounded to a millisecond, and the spread to three digits. */
-  const isSpread = (text, us) => (text === undefined ? us <= 11_000 : isNear(text, us, 1_000 + us / 200));
-  const apart = `(?:at most 10 ms|(${span})) apart`;
+  const isSpread = (text, us) => isNear(text, us, 1_000 + us / 200);
+  const apart = `(${span}) apart`;
   const occasions = {
     'after a scramble': () => unique(stepped).length > 1,
     'after (\\w+)’s clock jumped': (name) => areNamed(run, name, stepped),
@@ -390,12 +452,19 @@ export function expectTrueConvergence(run, convergence) {
         const timeOf = (text) => microsecondsOf(text.replace(/m?s/, ' $&'));
         return at !== undefined && Math.abs(timeOf(at) + timeOf(lasts) - fromUs) < 1e5;
       }),
+    'when the synchronisation was resumed': () => switchAt(fromUs - 1).sync === 'off' && switchAt(fromUs).sync === 'on',
     'when a frozen clock ran again': () => happened(({ fault }) => fault === 'thaw').length > 0,
   };
   const beginnings = {
     [`The clocks started ${apart}`]: (text) => isSpread(text, spreadOf(firstErrorsUs)),
-    [`The clocks moved up to (${span}) apart`]: (text) =>
-      isSpread(text, Math.max(...samples.map(({ atUs }) => spreadAt(atUs)))),
+    [`The clocks moved up to (${span}) apart(?: (while the synchronisation was stopped|during the partition))?`]: (
+      text,
+      when,
+    ) => {
+      const lastCut = history.findLast((e) => ['partition', 'heal'].includes(e.verb) && e.trueUs <= apartUs - 2e5);
+      const holds = when?.startsWith('while') ? switchAt(apartUs).sync === 'off' : lastCut?.verb === 'partition';
+      return isSpread(text, Math.max(...samples.map(({ atUs }) => spreadAt(atUs)))) && (when === undefined || holds);
+    },
     ...Object.fromEntries(
       Object.entries(occasions).map(([occasion, check]) => [
         `The clocks were ${apart} ${occasion}`,
@@ -404,17 +473,33 @@ export function expectTrueConvergence(run, convergence) {
     ),
   };
   const next = run.journal.episodes.find((one) => one.kind === 'convergence' && one.id > convergence.id);
+  function isTogether(subject, limit) {
+    const hasLostClock = [...errorsAt(run, togetherUs - 1e5).keys()].some((id) => !errorsAt(run, togetherUs).has(id));
+    const wasApart = Math.max(...[1e5, 2e5].map((us) => spreadAt(Math.max(firstUs, togetherUs - us)))) > inSyncUs - 1;
+    // A switch to a longer period can bring the clocks within their limit.
+    const isFirst = spreadAt(togetherUs) <= inSyncUs + 1 && (wasApart || limitsAt(run, fromUs).inSyncUs < inSyncUs);
+    return isFirst && isNear(limit, inSyncUs, inSyncUs / 200) && (subject !== 'they' || !hasLostClock);
+  }
+  const within = `(they|those that still ran) were within (${span})`;
   const endings = {
-    [`(they|those that still ran) were within 10 ms after (${span})`]: (subject, text) => {
-      const hasLostClock = [...errorsAt(run, togetherUs - 1e5).keys()].some((id) => !errorsAt(run, togetherUs).has(id));
-      const isFirst =
-        spreadAt(togetherUs) <= 10_001 &&
-        Math.max(...[1e5, 2e5].map((us) => spreadAt(Math.max(firstUs, togetherUs - us)))) > 9_999;
-      return isFirst && isNear(text, togetherUs - fromUs, 1e5) && (subject !== 'they' || !hasLostClock);
+    [`${within} after (\\d+) (round|reading)s? \\((${span}) from (that|the first) \\4\\)`]: (
+      subject,
+      limit,
+      count,
+      unit,
+      time,
+      which,
+    ) => {
+      const counted = countRounds(run, convergence);
+      const lateUs = microsecondsOf(time) - (togetherUs - counted.firstUs);
+      const isCounted =
+        counted.unit === unit && counted.count === Number(count) && (which === 'that') === (count === '1');
+      return isTogether(subject, limit) && isCounted && lateUs > -1 && lateUs <= 1e5;
     },
-    'they do not agree yet': () => next === undefined && spreadAt(samples.at(-1).atUs) > 9_999,
+    [`later ${within}`]: (subject, limit) => isTogether(subject, limit) && countRounds(run, convergence) === undefined,
+    'they do not agree yet': () => next === undefined && spreadAt(samples.at(-1).atUs) > inSyncUs - 1,
     'they were still apart at the next change': () =>
-      spreadAt(Math.floor((next.fromUs - 1) / 1e5) * 1e5) > 9_999 || next.fromUs - firstUs < 1e5,
+      spreadAt(Math.floor((next.fromUs - 1) / 1e5) * 1e5) > inSyncUs - 1 || next.fromUs - firstUs < 1e5,
   };
   function expectTrueHeadline(text) {
     const [beginning, ending = ''] = text.split('; ');
@@ -425,7 +510,7 @@ export function expectTrueConvergence(run, convergence) {
   expectTrueHeadline(convergenceTeller.headline(convergence, cast));
   const [chart, ...figures] = convergenceTeller.figures(convergence, cast, 760);
   expectTrueHeadline(chart.text);
-  for (const { name, label } of chart.picture.lines) {
+  for (const { name, label } of chart.picture.lines.filter((line) => line.label !== undefined)) {
     const column = cast.nodes.findIndex((node) => node.name === name);
     const { id } = cast.nodes[column];
     if (!errorsAt(run, firstUs).has(id) && !convergence.starts.some(({ node }) => node === id)) {
@@ -450,12 +535,12 @@ export function expectTrueConvergence(run, convergence) {
   // No exchange of the episode moved a clock further than the one that it keeps.
   const endUs = Math.min(next?.fromUs ?? Infinity, togetherUs ?? samples.at(-1).atUs) - 2e5;
   const largestOf = (events) =>
-    Math.max(10_000, ...events.filter(({ kind }) => kind === 'cristian.read').map(({ by }) => Math.abs(by)));
-  const during = history.filter(({ trueUs }) => trueUs > firstUs && trueUs < endUs);
+    Math.max(inSyncUs / 2, ...events.filter(({ kind }) => kind === 'cristian.read').map(({ by }) => Math.abs(by)));
+  const during = history.filter(({ trueUs }) => trueUs > apartUs && trueUs < endUs);
   expect(largestOf(corrections.map(({ event }) => event)), where).toBeGreaterThanOrEqual(largestOf(during));
   const hasLargeRound = during.some(
     ({ kind, by, trueUs }) =>
-      kind === 'berkeley.adjusted' && Math.abs(by) > 10_000 && trueUs > firstUs + 1e5 && trueUs < endUs - 2e6,
+      kind === 'berkeley.adjusted' && Math.abs(by) > inSyncUs / 2 && trueUs > apartUs + 1e5 && trueUs < endUs - 2e6,
   );
   if (hasLargeRound)
     expect(

@@ -1,7 +1,7 @@
 /** Seeded random runs with a student's settings, their journals, and what their histories say of messages and nodes. */
 import { expect } from 'vitest';
 import { prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
-import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
+import { homeScenario, homeScenarios } from '../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
 import { fullNameOf, messageNameOf } from '../../../shared/core/message-names.ts';
 import { stream } from '../../../shared/core/random.ts';
@@ -9,8 +9,10 @@ import { Journal } from '../../../shared/monitor/journal/journal.ts';
 import { firstSetupOf } from '../../../shared/monitor/journal/run-journal.ts';
 import { setCatalogue } from '../../../shared/monitor/steps/algorithms.ts';
 import { castOf } from '../../../shared/monitor/steps/cast.ts';
+import { clockLimitsOf } from '../../../shared/runtime/clock-limits.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { choices } from '../../../shared/runtime/node/switch-arguments.ts';
+import { configOf } from '../../../shared/simulation/scenario/scenario.ts';
 
 /** Each returns lines of a timeline, as pairs of a delay in seconds and a command. */
 const faultsByKind = {
@@ -33,23 +35,33 @@ const faultsByKind = {
     const part = pick(['election', 'clock', 'mutex']);
     return [[0, `switch ${part}=${pick(choices[part])}`]];
   },
+  period: ({ pick }) => [[0, `switch period=${pick(['1s', '2s', '10s'])}`]],
+  rate: ({ pick }) => [[0, `switch rate-correction=${pick(['on', 'on', 'off'])}`]],
+  sync: ({ seconds }) => [
+    [0, 'switch sync=off'],
+    [2 * seconds, 'switch sync=on'],
+  ],
   scramble: () => [[0, 'scramble']],
   step: ({ victim, pick }) => [[0, `step ${victim} ${pick(['500ms', '-2s', '40ms'])}`]],
   elect: ({ victim }) => [[0, `elect ${victim}`]],
 };
 
-/** The default cluster, or one with another number of members. */
-export function clusterOf(size = 5) {
-  const members = homeScenario.nodes.filter(({ role }) => role === 'member');
+/** The default cluster, or one with another number of members, or with `real` drifts. */
+export function clusterOf(size = 5, drifts = 'large') {
+  const home = drifts === 'large' ? homeScenario : homeScenarios.find(({ name }) => name === 'compose-cluster');
+  const members = home.nodes.filter(({ role }) => role === 'member');
   const nodes = Array.from(
     { length: size },
     (_, i) => members[i] ?? { ...members[i % 5], id: i + 1, name: `n${i + 1}` },
   );
-  return { ...homeScenario, nodes: [...nodes, ...homeScenario.nodes.filter(({ role }) => role !== 'member')] };
+  return { ...home, nodes: [...nodes, ...home.nodes.filter(({ role }) => role !== 'member')] };
 }
 
 /** Runs a timeline such as `['4s kill master']`. `instead` chooses algorithms. The journal is the copy that a page gets. */
-export function journalRun(edits, { seed = 1, instead = {}, spanS = 20, size = 5, scenario = clusterOf(size) } = {}) {
+export function journalRun(
+  edits,
+  { seed = 1, instead = {}, spanS = 20, size = 5, drifts = 'large', scenario = clusterOf(size, drifts) } = {},
+) {
   const experiment = prepareExperiment({ scenario: scenario.name, seed, instead, edits }, [scenario]);
   if (!experiment.ok) throw new Error(experiment.errors.join());
   setCatalogue(catalogue);
@@ -58,7 +70,7 @@ export function journalRun(edits, { seed = 1, instead = {}, spanS = 20, size = 5
   while (cluster.uptoUs < spanS * 1e6 && !cluster.isOver)
     for (const frame of cluster.tick()) if (frame.type === 'journal') journal.add(frame);
   const { history } = cluster;
-  const context = `journalRun(${JSON.stringify(edits)}, ${JSON.stringify({ seed, instead, spanS, size })})`;
+  const context = `journalRun(${JSON.stringify(edits)}, ${JSON.stringify({ seed, instead, spanS, size, drifts })})`;
   return {
     history,
     messages: trueMessagesIn(history),
@@ -67,12 +79,16 @@ export function journalRun(edits, { seed = 1, instead = {}, spanS = 20, size = 5
     cast: castOf(scenario.nodes),
     edits,
     setup: firstSetupOf(experiment.scenario),
+    clockSettings: configOf(experiment.scenario, 'member'),
     context,
   };
 }
 
 /** `kinds` are the faults to draw from, and `instead` fixes algorithms. The last faults begin 8 s before the end. */
-export function randomJournalRun(seed, { kinds = Object.keys(faultsByKind), instead = {}, spanS = 24, size = 5 } = {}) {
+export function randomJournalRun(
+  seed,
+  { kinds = Object.keys(faultsByKind), instead = {}, spanS = 24, size = 5, drifts = 'large' } = {},
+) {
   const random = stream(seed, 'journal');
   const pick = (list) => list[Math.floor(random() * list.length)];
   const members = clusterOf(size).nodes.flatMap(({ role, name }) => (role === 'member' ? [name] : []));
@@ -92,7 +108,7 @@ export function randomJournalRun(seed, { kinds = Object.keys(faultsByKind), inst
   const election = instead.election ?? pick(['bully', ...choices.election]);
   const mode = election === 'bully' ? pick(['classic', 'classic', 'safe']) : 'classic';
   const drawn = { election, mode, clock: pick(choices.clock), mutex: pick(choices.mutex) };
-  return journalRun(edits, { seed, instead: { ...drawn, ...instead }, spanS, size });
+  return journalRun(edits, { seed, instead: { ...drawn, ...instead }, spanS, size, drifts });
 }
 
 /** Every message that was sent. `outcome` is `received`, `lost`, `cut`, `unanswered` or `flying`, since `endUs`. */
@@ -164,6 +180,10 @@ export const microsecondsOf = (text) => Math.round(Number.parseFloat(text) * (te
 /** `starting`, `running`, `paused` or `down`, after the events of that instant. A stall counts as a pause. */
 export const trueStateAt = ({ states }, node, atUs) =>
   states.findLast((one) => one.node === node && one.atUs <= atUs)?.state ?? 'starting';
+
+/** The limits that follow from the last switch by `atUs`. */
+export const limitsAt = ({ history, setup, clockSettings }, atUs) =>
+  clockLimitsOf(clockSettings, history.findLast((e) => e.kind === 'node.switched' && e.trueUs <= atUs) ?? setup);
 
 /** The arrows of a picture of any kind. */
 export const arrowsIn = (picture) => picture.groups?.flatMap(({ arrows }) => arrows) ?? picture.arrows ?? [];

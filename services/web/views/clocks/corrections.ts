@@ -11,6 +11,7 @@ import {
 import type { Absence, Convergence, Correction, Decision } from '../../../../shared/monitor/journal/episodes.ts';
 import { frozenPpm } from '../../../../shared/runtime/clock-agreement.ts';
 import { minuteUs } from '../../data/analysis/last-minute.ts';
+import type { TimedState } from '../../data/history/snapshots.ts';
 import type { Store } from '../../data/state/store.ts';
 
 /** The messages of a correction arrive within this time. */
@@ -79,6 +80,7 @@ export function correctionAt(
     messages: messages.between(trueUs - recentUs, untilUs),
     absences: [],
     frozen: nodesAt(trueUs).flatMap(({ id, clock }) => (clock.driftPpm === frozenPpm ? id : [])),
+    limits: (snapshots.between(trueUs, trueUs)[0] as TimedState).state.clockLimits,
     untilUs,
   });
   // The snapshots tell why a message has not arrived.

@@ -65,7 +65,7 @@ export function SaveHistory({ findEpisode }: { readonly findEpisode: () => Episo
 function savePicture(episode: Episode | undefined): string {
   const run = capturePageRun();
   const [svg, ...others] =
-    run === undefined ? [] : episode ? drawEpisode(episode, run).map((one) => one.svg) : [drawOffsets(run)];
+    run === undefined ? [] : episode ? drawEpisode(episode, run).map((one) => one.svg) : [drawOffsets(run)?.svg];
   if (svg === undefined) throw new Error('there is no picture yet');
   download(svg, `${episode ? `${episode.kind}-${episode.id}` : 'offsets'}.svg`, formats.svg.mediaType);
   if (episode === undefined) return 'Saved the graph of the offsets. Open an episode to save its own picture.';

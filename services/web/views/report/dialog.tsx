@@ -3,7 +3,7 @@ import { untracked, useSignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import { formatElapsed } from '../../../../shared/core/text/duration.ts';
 import type { Episode } from '../../../../shared/monitor/journal/episodes.ts';
-import { drawEpisode, drawOffsets } from '../../../../shared/teaching/report/figures.ts';
+import { drawCloseUps, drawEpisode, drawOffsets } from '../../../../shared/teaching/report/figures.ts';
 import { writeOffsets } from '../../../../shared/teaching/report/offsets.ts';
 import { nameEpisode, reportTitle, writeRunReport } from '../../../../shared/teaching/report/report.ts';
 import type { ReportedRun } from '../../../../shared/teaching/report/run.ts';
@@ -80,7 +80,8 @@ function EpisodeRow({ episode, run }: EpisodeProps) {
 }
 
 function Parts({ run }: { readonly run: ReportedRun }) {
-  const svg = useMemo(() => drawOffsets(run), [run]);
+  const svg = useMemo(() => drawOffsets(run)?.svg, [run]);
+  const closeUps = useMemo(() => drawCloseUps(run), [run]);
   return (
     <div class="report-parts">
       <div>
@@ -92,6 +93,19 @@ function Parts({ run }: { readonly run: ReportedRun }) {
           </button>
         </details>
       </div>
+      {closeUps.length > 0 && (
+        <div>
+          <details>
+            <summary>A close-up of the sawtooth</summary>
+            {closeUps.map((closeUp, i) => (
+              <div key={closeUp.text}>
+                <p>{closeUp.text}</p>
+                <Picture svg={closeUp.svg} name={i === 0 ? 'sawtooth' : `sawtooth-${i + 1}`} />
+              </div>
+            ))}
+          </details>
+        </div>
+      )}
       {run.episodes.map((episode) => (
         <EpisodeRow key={episode.id} episode={episode} run={run} />
       ))}

@@ -1,17 +1,22 @@
 /** The charts of the journal's clock samples. Times are in microseconds of true time. */
 
-import { formatElapsed } from '../../../core/text/duration.ts';
+import { formatAll } from '../../../core/text/plural.ts';
 import { niceStep } from '../../../simulation/diagram/scale.ts';
 import { describeChange } from '../../frames/changes.ts';
 import type { Change, ClockSample, ClockStart, Convergence, JournalPart } from '../../journal/episodes.ts';
-import type { ChartLine, ChartPicture } from '../pictures.ts';
+import type { ChartLabel, ChartLine, ChartPicture } from '../pictures.ts';
 import type { Cast } from '../story.ts';
 import { formatOffset } from './draw-chart.ts';
 
 export const offsetTitle = 'offset from true time';
+/** The chart of a run always has room for a clock that comes back this far beyond the others. */
+const minMarginUs = 500_000;
+const maxOmissions = 5;
+/** The sentences of these changes leave no room for the marks beside them. */
+const shortLabels: Partial<Record<Change['kind'], string>> = { partitioned: 'partition', healed: 'heal' };
 
 /** One line for each clock that has a value. Only a clock that runs from the beginning gets its first value as a label. */
-export function linesOf(
+function linesOf(
   samples: readonly ClockSample[],
   starts: readonly ClockStart[],
   positionOf: (atUs: number) => number,
@@ -30,6 +35,11 @@ export function linesOf(
   });
 }
 
+export function ticksOf(spanUs: number, stepUs = Math.max(1e6, niceStep(spanUs / 8))): readonly ChartLabel[] {
+  const ticksUs = Array.from({ length: Math.floor(spanUs / stepUs) + 1 }, (_, i) => i * stepUs);
+  return ticksUs.map((us) => ({ position: us / spanUs, text: `${us / 1e6} s` }));
+}
+
 /** A chart whose time axis is to scale, and counts from `fromUs`, which is called `origin`. `samples` must not be empty. */
 export function chartOf(
   { fromUs, samples, starts }: Pick<Convergence, 'fromUs' | 'samples' | 'starts'>,
@@ -39,18 +49,16 @@ export function chartOf(
 ): ChartPicture {
   const spanUs = Math.max(1e6, Number(samples.at(-1)?.atUs) - fromUs);
   const positionOf = (atUs: number): number => Math.max(0, atUs - fromUs) / spanUs;
-  const stepUs = Math.max(1e6, niceStep(spanUs / 8));
-  const ticksUs = Array.from({ length: Math.floor(spanUs / stepUs) + 1 }, (_, i) => i * stepUs);
   return {
     kind: 'chart',
     title: offsetTitle,
     timeTitle: `time since the ${origin}`,
     namesAt: 'start',
     lines: linesOf(samples, starts, positionOf, cast),
-    times: ticksUs.map((us) => ({ position: us / spanUs, text: formatElapsed(us, 0) })),
+    times: ticksOf(spanUs),
     marks: changes.map((change) => ({
       position: Math.min(1, positionOf(change.fromUs)),
-      text: describeChange(change, cast.nameOf),
+      text: shortLabels[change.kind] ?? describeChange(change, cast.nameOf),
     })),
   };
 }
@@ -62,11 +70,55 @@ export function samplesOfRun({ curve, episodes }: JournalPart): readonly ClockSa
   return [...byTime.values()].sort((a, b) => a.atUs - b.atUs);
 }
 
-/** Returns `undefined` if no clock has run yet. */
-export function chartOfRun(journal: JournalPart, cast: Cast, startUs = 0): ChartPicture | undefined {
-  const samples = samplesOfRun(journal);
+/**
+ * A node starts with an uncorrected clock, which late in a run can be many seconds off. So that the other lines stay
+ * readable, such a clock is drawn only once it is near them. Its own episode shows the rest.
+ */
+function omitFarReturns(
+  all: readonly ClockSample[],
+  episodes: JournalPart['episodes'],
+  { nodes, nameOf }: Cast,
+): { readonly samples: readonly ClockSample[]; readonly omissions: readonly string[] } {
+  const returns = episodes
+    .filter((one) => one.kind === 'convergence')
+    .filter(({ origin }) => origin === 'restart' || origin === 'join');
+  const isReturning = (column: number, atUs: number): boolean =>
+    returns.some(
+      (one) =>
+        one.fromUs <= atUs && atUs < (one.togetherUs ?? one.toUs + 1) && one.nodes.includes(Number(nodes[column]?.id)),
+    );
+  const usualUs = all.flatMap(({ atUs, errorsUs }) =>
+    errorsUs.flatMap((us, i) => (us === null || isReturning(i, atUs) ? [] : us)),
+  );
+  const lowUs = usualUs.reduce((a, b) => Math.min(a, b), 0);
+  const highUs = usualUs.reduce((a, b) => Math.max(a, b), 0);
+  const marginUs = Math.max(minMarginUs, (highUs - lowUs) / 2);
+  const isFar = (us: number | null): us is number => us !== null && (us < lowUs - marginUs || us > highUs + marginUs);
+  const far = returns.flatMap(({ nodes: ids, samples: [first] }) =>
+    ids.flatMap((id) => {
+      const us = first?.errorsUs[nodes.findIndex((node) => node.id === id)] ?? null;
+      return isFar(us) ? `${nameOf(id)} at ${formatOffset(us)}` : [];
+    }),
+  );
+  const listed = far.length > maxOmissions ? [...far.slice(0, maxOmissions), `${far.length - maxOmissions} more`] : far;
+  return {
+    samples:
+      far.length === 0
+        ? all
+        : all.map(({ atUs, errorsUs }) => ({ atUs, errorsUs: errorsUs.map((us) => (isFar(us) ? null : us)) })),
+    omissions: far.length === 0 ? [] : [`Clocks that came back outside the chart: ${formatAll(listed)}.`],
+  };
+}
+
+/** Returns `undefined` if no clock has run yet. `omissions` are sentences about what the chart leaves out. */
+export function chartOfRun(
+  journal: JournalPart,
+  cast: Cast,
+  startUs = 0,
+): (ChartPicture & { readonly omissions: readonly string[] }) | undefined {
+  const { samples, omissions } = omitFarReturns(samplesOfRun(journal), journal.episodes, cast);
   const changes = journal.changes.filter(({ kind }, i) => kind !== 'started' || i > 0);
   const { starts = [] } = journal.episodes.find((episode) => episode.kind === 'convergence') ?? {};
   if (samples.length === 0) return undefined;
-  return chartOf({ fromUs: startUs, samples, starts }, 'start', changes, cast);
+  return { ...chartOf({ fromUs: startUs, samples, starts }, 'start', changes, cast), omissions };
 }

@@ -1,7 +1,7 @@
 /** Draws a chart of the clocks as a whole SVG document, for the page and for a report. Lengths are in pixels. */
 
 import { roundDuration } from '../../../core/text/duration.ts';
-import { maxInSyncUs, spreadOf } from '../../../runtime/clock-agreement.ts';
+import { spreadOf } from '../../../runtime/clock-agreement.ts';
 import { type Box, createLabelPlacer, crosses, textWidth } from '../../../simulation/diagram/labels.ts';
 import { type Attributes, element, escapeXml } from '../../../simulation/diagram/markup.ts';
 import { lightPalette } from '../../../simulation/diagram/palette.ts';
@@ -16,36 +16,44 @@ export interface ChartStyle {
   readonly height: number;
   /** Default: the light theme. */
   readonly colour?: Palette;
+  readonly maxMarkRows?: number;
 }
 
 const fontSize = 13;
 const rowHeight = 16;
+const minTickDistance = 22;
 /** The labels of the marks take at most this many rows. A mark whose label has no place keeps its tooltip. */
 const maxMarkRows = 4;
 /** Clocks that agree are drawn as one line, so the axis covers at least this range, in microseconds. */
 const minRangeUs = 20_000;
 const minDotsRangeUs = 100;
+/** With more turns in a line, all lines are drawn thin. */
+const maxTurns = 16;
+/** From this size on, an offset is rounded to whole milliseconds. */
+const minWholeMsUs = 10_000;
 
 /** The labels have no room for the decimals of a table's column. */
 export const roundOffset = (us: number): number =>
-  roundDuration(Math.abs(us) < maxInSyncUs ? us : Math.round(us / 1_000) * 1_000);
+  roundDuration(Math.abs(us) < minWholeMsUs ? us : Math.round(us / 1_000) * 1_000);
 export const formatOffset = (us: number): string => `${us < 0 ? '−' : '+'}${formatTimeSpan(roundOffset(us))}`;
 
 const widthOf = (texts: readonly string[]): number => Math.max(0, ...texts.map((text) => textWidth(text, fontSize)));
 
 /** In microseconds. */
-function axisOf({ lines, dots = [], reachUs }: ChartPicture): { low: number; high: number; ticks: readonly number[] } {
-  const drawnUs = [
+function axisOf(
+  { lines, dots = [], rangeUs = 0 }: ChartPicture,
+  maxTicks: number,
+): { low: number; high: number; ticks: readonly number[] } {
+  const valuesUs = [
     ...lines.flatMap(({ points }) => points.flatMap(({ us }) => us ?? [])),
     ...dots.flatMap(({ us, boundUs }) => [us - boundUs, us + boundUs]),
   ];
-  const valuesUs = reachUs ? [-reachUs, reachUs] : drawnUs;
   const lowest = valuesUs.reduce((a, b) => Math.min(a, b), valuesUs[0] ?? 0);
   const highest = valuesUs.reduce((a, b) => Math.max(a, b), lowest);
-  const margin = Math.max(0, (dots.length > 0 ? minDotsRangeUs : minRangeUs) - (highest - lowest)) / 2;
+  const margin = Math.max(0, Math.max(rangeUs, dots.length > 0 ? minDotsRangeUs : minRangeUs) - (highest - lowest)) / 2;
   const low = lowest - margin;
   const high = highest + margin;
-  const step = niceStep((high - low) / 5);
+  const step = niceStep((high - low) / maxTicks);
   const first = Math.ceil(low / step);
   return {
     low,
@@ -61,22 +69,30 @@ export function spreadOut(ys: readonly number[], min: number, max: number): read
   return moved.map((y, i) => Math.min(y, max - (moved.length - 1 - i) * rowHeight));
 }
 
+/** How often a line changes between rising and falling by more than a pixel. */
+function countTurns(ys: readonly (number | null)[]): number {
+  const known = ys.filter((y) => y !== null);
+  const moves = known.map((y, i) => y - (known[i - 1] ?? y)).filter((move) => Math.abs(move) > 1);
+  return moves.filter((move, i) => move * (moves[i - 1] ?? move) < 0).length;
+}
+
 export function drawChart(chart: ChartPicture, style: ChartStyle): string {
   const { width, height, colour = (name) => lightPalette[name] ?? 'none' } = style;
-  const { title, lines, dots = [], marks, gap } = chart;
-  const { low, high, ticks } = axisOf(chart);
-  const formatTick = (us: number): string =>
-    us === 0 ? '0' : dots.length > 0 ? formatterFor(1).signed(us) : formatOffset(us);
+  const { title, lines, dots = [], marks, spread } = chart;
+  const markRows = Math.max(1, Math.min(marks.length, style.maxMarkRows ?? maxMarkRows));
+  const top = markRows * rowHeight + 12;
+  const bottom = height - 26 - (chart.timeTitle === undefined ? 0 : rowHeight);
+  const { low, high, ticks } = axisOf(chart, Math.max(5, Math.min(10, (bottom - top) / minTickDistance)));
+  // Far from zero, three digits do not tell the ticks apart.
+  const needsAllDigits = dots.length > 0 || ticks.some((us) => roundOffset(us) !== us);
+  const exact = formatterFor(1, dots.length > 0 ? 'ms' : 's');
+  const formatTick = (us: number): string => (us === 0 ? '0' : needsAllDigits ? exact.signed(us) : formatOffset(us));
   const isAtStart = chart.namesAt === 'start';
   const labelOf = ({ name, label = name }: ChartLine): string => (width < 500 ? name : label);
-  const named = lines.filter(({ isUnnamed }) => !isUnnamed);
-  const namesWidth = widthOf(named.map(labelOf)) + 16;
+  const namesWidth = widthOf(lines.map(labelOf)) + 16;
   const ticksWidth = widthOf(ticks.map(formatTick)) + 8;
   const left = isAtStart ? namesWidth : ticksWidth;
   const right = width - (isAtStart ? ticksWidth : namesWidth);
-  const markRows = Math.max(1, Math.min(marks.length, maxMarkRows));
-  const top = markRows * rowHeight + 12;
-  const bottom = height - 26 - (chart.timeTitle === undefined ? 0 : rowHeight);
   const xOf = (position: number): number => Math.round(10 * (left + position * (right - left))) / 10;
   const yOf = (us: number): number => Math.round(10 * (bottom - ((us - low) / (high - low)) * (bottom - top))) / 10;
   const drawText = (text: string, x: number, y: number, anchor: string, more?: Attributes): string =>
@@ -112,18 +128,30 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
     return element('path', line, tooltip) + (isShown ? drawText(text, box.x, box.y, 'middle') : '');
   }
 
-  function drawLine({ hue, isDevice, isComputed, points }: ChartLine): string {
+  // Thick lines would fill the teeth of many rounds.
+  const lineWidth = lines.some(
+    ({ points }) => countTurns(points.map(({ us }) => (us === null ? null : yOf(us)))) > maxTurns,
+  )
+    ? 1.2
+    : 2.5;
+
+  function drawLine({ hue, isDevice, points }: ChartLine): string {
     const corners = points.map(({ position, us }) => (us === null ? undefined : `${xOf(position)} ${yOf(us)}`));
     // A line begins with a dot, so that a single value is visible too.
     const d = corners.map((at, i) => (!at || at === corners[i - 1] ? '' : corners[i - 1] ? `L${at}` : `M${at}h0`));
     return element('path', {
-      class: isComputed ? 'uncorrected' : 'curve',
+      class: 'curve',
       d: d.join(''),
       stroke: colour(`hue-${hue}`),
-      'stroke-width': isComputed ? 1.2 : isDevice ? 1.5 : 3,
-      ...(isComputed && { 'stroke-opacity': 0.65 }),
+      'stroke-width': isDevice ? lineWidth / 2 + 0.25 : lineWidth,
       ...(isDevice && { 'stroke-dasharray': '5 5' }),
     });
+  }
+
+  function drawSpread({ position, lowUs, highUs }: NonNullable<typeof spread>): string {
+    const x = xOf(position);
+    const d = `M${x - 5} ${yOf(highUs)}h10m-5 0V${yOf(lowUs)}m-5 0h10`;
+    return element('path', { class: 'spread', d, stroke: colour('text'), 'stroke-width': 2 });
   }
 
   function drawDot({ position, us, boundUs }: (typeof dots)[number]): string {
@@ -139,8 +167,8 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
   }
 
   // Each name stands near its end of its line. If not all fit, every second or third line gets one.
-  const stride = Math.ceil((named.length * rowHeight) / (bottom - top + 2 * rowHeight));
-  const ends = named
+  const stride = Math.ceil((lines.length * rowHeight) / (bottom - top + 2 * rowHeight));
+  const ends = lines
     .map((line) => ({ line, end: line.points.filter(({ us }) => us !== null).at(isAtStart ? 0 : -1) }))
     .map(({ line, end }) => ({ line, x: xOf(end?.position ?? 0), y: yOf(end?.us ?? low) }))
     .toSorted((a, b) => a.y - b.y)
@@ -176,7 +204,6 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
     return isMerged ? drawText(text, endX, y, 'end', { fill: colour('text') }) : '';
   }
 
-  const breakStyle = { stroke: colour('ground'), 'stroke-width': 10, 'stroke-linecap': 'butt' };
   // The ticks of an axis that is to scale must stay in their places.
   const timeShifts = chart.timeTitle === undefined ? [0, 0.5, -0.5, -0.7] : [0];
   const content = [
@@ -192,14 +219,13 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
     ...marks.toSorted((a, b) => Math.abs(b.position - 0.5) - Math.abs(a.position - 0.5)).map(drawMark),
     ...dots.map(drawDot),
     ...lines.map(drawLine),
-    gap?.isBreak ? element('path', { d: `M${xOf(gap.position)} ${top - 10}V${bottom + 4}`, ...breakStyle }) : '',
-    gap === undefined ? '' : drawLabel(gap, rowYs.toReversed()),
+    spread === undefined ? '' : drawSpread(spread),
     drawMergedLabel(),
     ...names,
   ];
   const about = {
     role: 'img',
-    'aria-label': `${dots.length > 0 ? 'The' : 'Each clock’s'} ${title}: ${named.map(labelOf).join(', ')}`,
+    'aria-label': `${dots.length > 0 ? 'The' : 'Each clock’s'} ${title}: ${lines.map(labelOf).join(', ')}`,
   };
   const look = {
     fill: 'none',

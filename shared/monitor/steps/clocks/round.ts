@@ -2,14 +2,15 @@
 
 import { median } from '../../../core/maths.ts';
 import { formatAll, pluralise } from '../../../core/text/plural.ts';
-import { isFar } from '../../../runtime/sentences/sync-status.ts';
 import type { Step } from '../../../simulation/diagram/in-groups.ts';
+import { isLargeAdjustment } from '../../journal/corrections.ts';
 import { averageNameOf, formatterFor, noteMinutes } from '../arithmetic.ts';
 import { arrowOf, describeOutcomes, describeStep } from '../arrows.ts';
 import { type GroupPicture, markAt, type OffsetPicture } from '../pictures.ts';
 import type { Cast, StoryStep } from '../story.ts';
 import { type CorrectionOf, type Explanation, lanesOf } from './explanation.ts';
 import { describeExchanges, describeResult, drawFit } from './fit.ts';
+import { describeRepeats, workOutOffsets } from './polls.ts';
 
 type Round = CorrectionOf<'round'>;
 /** What became of a clock's adjustment. It is `open` if the clock has recorded nothing, and no loss was recorded. */
@@ -17,7 +18,8 @@ type Move = 'step' | 'slew' | 'frozen' | 'refused' | 'ignored' | 'lost' | 'open'
 
 /** Clocks that are microseconds apart must look as if they agree. */
 export const minRangeUs = 5_000;
-/** A round that moves a clock this far is computed in seconds. */
+/** A round that moves a clock further than this is computed in whole milliseconds, and from the second amount in seconds. */
+const maxFineUs = 10_000;
 const minSecondsUs = 10e6;
 const maxNames = 5;
 
@@ -55,10 +57,10 @@ function findGroup({ event, clocks }: Round, voteUs: number): Round['clocks'] {
 }
 
 export function explainRound(correction: Round, cast: Cast): Explanation {
-  const { event, sizeUs, fit, absences, untilUs } = correction;
+  const { event, sizeUs, fit, repeats, limits, absences, untilUs } = correction;
   const { counted = [], agreeing } = event;
-  const { round, number, operand, signed, average, roundAverage } =
-    sizeUs >= minSecondsUs ? formatterFor(10_000, 's') : formatterFor(isFar(sizeUs) ? 1_000 : 10);
+  const formatter = sizeUs >= minSecondsUs ? formatterFor(10_000, 's') : formatterFor(sizeUs > maxFineUs ? 1_000 : 10);
+  const { round, number, operand, signed, average, roundAverage } = formatter;
   const leader = cast.nameOf(event.node);
   const rule = averageNameOf(event.rule);
   const ownUs = counted.find(({ of }) => of === event.node)?.offset ?? 0;
@@ -79,7 +81,7 @@ export function explainRound(correction: Round, cast: Cast): Explanation {
   function describeOutcome(): string {
     const isOwn = counted.length === 1 && counted[0]?.of === event.node && voteUs === 0;
     // Beside one large adjustment, the picture does not show the small ones.
-    const far = read.filter(({ us }) => isFar(averageUs - us));
+    const far = read.filter(({ us }) => isLargeAdjustment(averageUs - us, limits));
     const only = far.length === 1 ? far[0] : undefined;
     const isOthers = only?.isLeftOut && agreeing === read.length - 1 && agreeing > 1;
     const sources = isOthers ? `the other ${agreeing}` : pluralise(agreeing, 'member');
@@ -156,20 +158,41 @@ export function explainRound(correction: Round, cast: Cast): Explanation {
     return [{ text: `${fits}${others}`, ...drawFit(fit, value, cast) }];
   }
 
-  const pollNote = 'A round can poll each member several times. One poll per member is shown.';
+  function tellReports(): readonly StoryStep[] {
+    const estimates = `From these times and the round trips, ${leader} estimates each clock’s offset.`;
+    if (repeats === undefined || read.length < 2) return tellGroup(reports, estimates);
+    const calculation = workOutOffsets(correction, formatter, cast);
+    if (groups.includes(reports)) return tellGroup(reports, estimates, calculation);
+    const picture = { kind: 'offsets', reference: before.reference, minRangeUs, rows: before.rows } as const;
+    return [{ text: `Each member has reported its time. ${estimates}`, picture, ...calculation }];
+  }
+
+  const pollNote =
+    repeats?.length === 0 ? '' : 'A round can poll each member several times. One poll per member is shown.';
+  const pollSteps = tellGroup(polls, `As the leader, it asks for their times in round ${event.round}.`, {
+    note: pollNote,
+  });
+  const repeated = describeRepeats(correction, cast);
   const leftOut = read.filter(({ isLeftOut }) => isLeftOut).map(({ name }) => name);
   const results = Object.entries(predicatesOf(`the ${rule}`)).flatMap(([move, [one, several]]) => {
     const clocks = withMove(move as Move);
     return clocks.length === 0 ? [] : `${listMembers(clocks, maxNames)} ${clocks.length === 1 ? one : several}.`;
   });
   const steps: readonly StoryStep[] = [
-    ...tellGroup(polls, `As the leader, it asks for their times in round ${event.round}.`, { note: pollNote }),
-    ...tellGroup(reports, `From these times and the round trips, ${leader} estimates each clock’s offset.`),
+    ...pollSteps,
+    ...(repeated === ''
+      ? []
+      : pollSteps.map((step) => ({
+          ...step,
+          text: [repeated, ...describeOutcomes(polls.arrows, cast.nameOf)].join(' '),
+        }))),
+    ...tellReports(),
     ...tellFit(),
     {
       text: `${leader} takes the ${rule} of the offsets${leftOut.length === 0 ? '' : ` and leaves out ${formatAll(leftOut)}`}. ${exception || 'Its own offset is 0.'}`,
       picture: before,
       working: [...vote, sum],
+      ...(leftOut.length > 0 && { note: `${leftOutKey} It still gets an adjustment.` }),
     },
     ...tellGroup(adjusts, `Each adjustment is the ${rule} minus that clock’s offset.`, { working: differences }),
     {
@@ -181,6 +204,7 @@ export function explainRound(correction: Round, cast: Cast): Explanation {
   ];
   const remark =
     exception || (withMove('frozen').length > 0 && frozenKey) || (leftOut.length > 0 ? leftOutKey : signKey);
+  const leftOutNote = leftOut.length === 0 ? '' : `The ${rule} leaves out ${formatAll(leftOut)}.`;
   const losses = describeOutcomes(adjusts.arrows, cast.nameOf);
   return {
     subject: `Round ${event.round}`,
@@ -189,7 +213,7 @@ export function explainRound(correction: Round, cast: Cast): Explanation {
     messages: {
       picture: whole,
       working: [...vote, sum, ...differences],
-      note: [`Each name has its offset from ${leader}.`, pollNote, ...losses].join(' '),
+      note: [`Each name has its offset from ${leader}.`, leftOutNote, pollNote, ...losses].filter(Boolean).join(' '),
     },
     working: [sum, ...differences],
     key: `Adjustment = ${rule} − offset. ${remark}`,

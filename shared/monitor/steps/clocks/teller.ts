@@ -1,15 +1,13 @@
 /** Tells how the clocks came together: the chart, and the corrections that moved them most. */
 
-import { formatAll } from '../../../core/text/plural.ts';
-import { maxInSyncUs, spreadOf } from '../../../runtime/clock-agreement.ts';
-import { type Convergence, isScramble } from '../../journal/episodes.ts';
-import { formatTimeSpan } from '../format.ts';
+import { formatAll, pluralise } from '../../../core/text/plural.ts';
+import { spreadOf } from '../../../runtime/clock-agreement.ts';
+import { type Convergence, isScramble, type RoundCount } from '../../journal/episodes.ts';
+import { formatTimeSpan, unbroken } from '../format.ts';
 import type { Cast, StoryStep, Teller } from '../story.ts';
 import { chartOf } from './charts.ts';
 import { roundOffset } from './draw-chart.ts';
 import { explainCorrection } from './explain.ts';
-
-const limit = formatTimeSpan(maxInSyncUs);
 
 const originNames: Readonly<Record<Convergence['origin'], string>> = {
   start: 'start',
@@ -22,8 +20,13 @@ const originNames: Readonly<Record<Convergence['origin'], string>> = {
 };
 
 /** Names the beginning of the time axis. */
-export const originNameOf = (convergence: Convergence): string =>
-  isScramble(convergence) ? 'scramble' : originNames[convergence.origin];
+function originNameOf(convergence: Convergence): string {
+  const { origin, cause, fromUs } = convergence;
+  if (isScramble(convergence)) return 'scramble';
+  if (cause?.fromUs === fromUs && cause.kind === 'switched') return 'switch';
+  if (cause?.fromUs === fromUs && cause.kind === 'partitioned') return 'partition';
+  return originNames[origin];
+}
 
 function describeOccasion(convergence: Convergence, { nameOf }: Cast): string {
   const { origin, nodes, cause } = convergence;
@@ -31,36 +34,44 @@ function describeOccasion(convergence: Convergence, { nameOf }: Cast): string {
   if (origin === 'console') return 'when the console started';
   if (origin === 'jump') return isScramble(convergence) ? 'after a scramble' : `after ${names}’s clock jumped`;
   if (origin !== 'repair') return `when ${names} ${origin === 'join' ? 'started' : 'came back'}`;
+  if (cause?.kind === 'switched') return 'when the synchronisation was resumed';
   return cause?.kind === 'healed' ? 'when the network was healed' : 'when a frozen clock ran again';
 }
 
+const roundedSpreadOf = (errorsUs: readonly (number | null)[]): number =>
+  spreadOf(errorsUs.map((us) => us && roundOffset(us)));
+
 /** How far apart the clocks were, as a predicate. The amount is the difference of the chart's rounded labels. */
-export function describeSpread(convergence: Convergence, cast: Cast): string {
-  const { origin, samples, starts } = convergence;
+function describeSpread(convergence: Convergence, cast: Cast): string {
+  const { origin, samples, starts, cause } = convergence;
   if (origin === 'drift') {
-    const peakUs = Math.max(...samples.map(({ errorsUs }) => spreadOf(errorsUs)));
-    return `moved up to ${formatTimeSpan(roundOffset(peakUs))} apart`;
+    const peakUs = Math.max(...samples.map(({ errorsUs }) => roundedSpreadOf(errorsUs)));
+    const moved = `moved up to ${formatTimeSpan(peakUs)} apart`;
+    if (cause === null) return moved;
+    return `${moved} ${cause.kind === 'switched' ? 'while the synchronisation was stopped' : 'during the partition'}`;
   }
   const errorsUs = origin === 'start' ? starts.map(({ errorUs }) => errorUs) : (samples[0]?.errorsUs ?? []);
-  const spreadUs = spreadOf(errorsUs.map((us) => us && roundOffset(us)));
-  const apart = spreadUs > maxInSyncUs ? `${formatTimeSpan(spreadUs)} apart` : `at most ${limit} apart`;
+  const apart = `${formatTimeSpan(roundedSpreadOf(errorsUs))} apart`;
   return origin === 'start' ? `started ${apart}` : `were ${apart} ${describeOccasion(convergence, cast)}`;
 }
 
-/** Samples come every tenth of a second. */
-export const formatTimeToAgree = ({ fromUs }: Convergence, togetherUs: number): string =>
-  formatTimeSpan(Math.max(1, Math.round((togetherUs - fromUs) / 1e5)) * 1e5);
+/** Samples come every tenth of a second, so the time is rounded up to that. */
+function describeRounds({ unit, count, firstUs }: RoundCount, togetherUs: number): string {
+  const time = unbroken(`${Math.max(1, Math.ceil((togetherUs - firstUs) / 1e5)) / 10} s`);
+  return `${pluralise(count, unit)} (${time} from ${count === 1 ? 'that' : 'the first'} ${unit})`;
+}
 
-/** A clause, or `undefined` if the clocks were never apart. */
+/** A clause, or `undefined` if the clocks were never apart, or are left apart as their cause says. */
 function describeEnd(convergence: Convergence): string | undefined {
-  const { samples, togetherUs, isOver } = convergence;
+  const { samples, togetherUs, rounds, limits, isOver, origin, cause } = convergence;
+  if (togetherUs === null && origin === 'drift' && cause !== null) return undefined;
   if (togetherUs === null) return isOver ? 'they were still apart at the next change' : 'they do not agree yet';
-  const apart = samples.findLast(({ errorsUs }) => spreadOf(errorsUs) > maxInSyncUs);
+  const apart = samples.findLast(({ errorsUs }) => spreadOf(errorsUs) > limits.inSyncUs);
   if (apart === undefined) return undefined;
   const together = samples.find(({ atUs }) => atUs > apart.atUs);
   const hasLostClock = apart.errorsUs.some((us, i) => us !== null && together?.errorsUs[i] === null);
-  const subject = hasLostClock ? 'those that still ran' : 'they';
-  return `${subject} were within ${limit} after ${formatTimeToAgree(convergence, togetherUs)}`;
+  const within = `${hasLostClock ? 'those that still ran' : 'they'} were within ${formatTimeSpan(limits.inSyncUs)}`;
+  return rounds === null ? `later ${within}` : `${within} after ${describeRounds(rounds, togetherUs)}`;
 }
 
 function headline(convergence: Convergence, cast: Cast): string {
@@ -70,7 +81,11 @@ function headline(convergence: Convergence, cast: Cast): string {
 
 function drawSamples(convergence: Convergence, cast: Cast): StoryStep['picture'] {
   const { cause, origin } = convergence;
-  return chartOf(convergence, originNameOf(convergence), cause === null || origin === 'start' ? [] : [cause], cast);
+  const changes = cause === null || origin === 'start' ? [] : [cause];
+  const chart = chartOf(convergence, originNameOf(convergence), changes, cast);
+  // Clocks that part begin too close together for their names.
+  if (origin !== 'drift' || cause === null) return chart;
+  return { ...chart, namesAt: 'end', lines: chart.lines.map(({ label, ...line }) => line) };
 }
 
 export const convergenceTeller: Teller<Convergence> = {

@@ -4,14 +4,14 @@ import { JournalWriter } from '../../../../shared/monitor/journal/writer.ts';
 import { setCatalogue } from '../../../../shared/monitor/steps/algorithms.ts';
 import { partitionTeller } from '../../../../shared/monitor/steps/partition.ts';
 import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';
-import { mutexConfigOf } from '../../../../shared/runtime/tuning.ts';
+import { mutexConfigOf, nodeConfig } from '../../../../shared/runtime/tuning.ts';
 
 const setup = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'central' };
 
 /** Each line is `[seconds, node, kind, fields]`. */
 function journalOf(lines) {
   const nodes = [1, 2, 3].map((id) => ({ id, name: `p${id}`, role: 'member' }));
-  const writer = new JournalWriter(nodes, { mutex: mutexConfigOf({}) });
+  const writer = new JournalWriter(nodes, { mutex: mutexConfigOf({}) }, nodeConfig('member', 'berkeley'));
   writer.assumeSetup({ ...setup, number: 0 });
   for (const [seconds, node, kind, fields] of lines)
     writer.observe({ seq: 1, incarnation: 1, node, kind, trueUs: Math.round(seconds * 1e6), ...fields });

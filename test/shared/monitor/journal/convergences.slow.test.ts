@@ -3,12 +3,55 @@ import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { chartOfRun, samplesOfRun } from '../../../../shared/monitor/steps/clocks/charts.ts';
 import { drawChart } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
 import { convergenceTeller } from '../../../../shared/monitor/steps/clocks/teller.ts';
+import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { plain } from '../../../helpers/sim/stories.ts';
-import { journalRun } from '../../../helpers/swarm/journal-run.ts';
+import { clusterOf, journalRun } from '../../../helpers/swarm/journal-run.ts';
 import { WatchedCluster } from '../../../helpers/swarm/watched-cluster.ts';
 
 const convergencesOf = ({ episodes }) => episodes.filter(({ kind }) => kind === 'convergence');
-const runWithoutLock = (edits, spanS, more = {}) => journalRun(edits, { instead: { mutex: null, ...more }, spanS });
+const runWithoutLock = (edits, spanS) => journalRun(edits, { instead: { mutex: null }, spanS, drifts: 'real' });
+
+/** The headlines of the clocks and the switches, in the default cluster. */
+function tell(edits, spanS, clock = 'berkeley') {
+  const scenario = { ...clusterOf(), span: spanS * 1e6 };
+  const { journal, cast } = journalRun(edits, { scenario, instead: { clock, mutex: null }, spanS });
+  const told = journal.episodes.filter(({ kind }) => kind === 'convergence' || kind === 'switch');
+  return told.map((episode) => plain(tellerOf(episode).headline(episode, cast)));
+}
+
+it.each([
+  ['berkeley', 'round'],
+  ['cristian', 'reading'],
+])('counts the start under %s from its first %s, and makes no episode of a later one', (clock, unit) => {
+  const [start, ...others] = tell([], 60, clock);
+  const [, seconds] = new RegExp(`980 ms apart; they were within 200 ms after 1 ${unit} \\((.*) s from`).exec(start);
+  // The cluster waits 3 s before it corrects a clock.
+  expect([Number(seconds) < 2, others]).toEqual([true, []]);
+});
+
+it.each(['berkeley', 'cristian'])('makes no episode of the rounds of %s when the period is switched', (clock) => {
+  const [start, ...others] = tell(['8s switch period=20s', '67s switch period=1s', '80s switch period=5s'], 95, clock);
+  expect(start).toContain('within 200 ms');
+  expect(others.map((text) => /period from (.*) \(/.exec(text)?.[1])).toEqual([
+    '5 s to 20 s',
+    '20 s to 1 s',
+    '1 s to 5 s',
+  ]);
+});
+
+it('has an episode for a jump that stays within the limit of a long period', () => {
+  expect(tell(['14s switch period=60s', '20s step kmc 500ms'], 25).at(-1)).toMatch(/apart after kmc’s clock jumped$/);
+});
+
+it('tells that the clocks part while the synchronisation is stopped, and meet after it is resumed', () => {
+  expect(tell(['15s switch sync=off', '35s switch sync=on', '56s switch rate-correction=on'], 60).slice(1)).toEqual([
+    expect.stringContaining('the synchronisation off'),
+    expect.stringMatching(/up to [34]\d\d ms apart while the synchronisation was stopped$/),
+    expect.stringContaining('the synchronisation on'),
+    expect.stringMatching(/[34]\d\d ms apart when the synchronisation was resumed; .* within 200 ms after [1-3] round/),
+    expect.stringContaining('rate correction on'),
+  ]);
+});
 
 it('says that an ADJUST was lost, and which round moved the clock after the fault', () => {
   const { journal, cast } = runWithoutLock(
@@ -37,12 +80,16 @@ it.each([
   const [start, ...others] = convergencesOf(cluster.run(42).monitor.journal);
   expect([start.origin, others]).toEqual(['start', []]);
   const [chart, ...figures] = convergenceTeller.figures(start, castOf(cluster.nodes), 760);
-  expect(plain(chart.text)).toMatch(/^The clocks started 98\d ms apart; they were within 10 ms/);
-  // Each clock has drifted a little before its node starts.
-  const firstErrorsMs = chart.picture.lines.map(
-    ({ label }) => 10 * Math.round(/was (\S+)/.exec(plain(label))[1].replace('−', '-') / 10),
+  expect(plain(chart.text)).toMatch(
+    /^The clocks started 98\d ms apart; they were within \d+ ms after 1 round \([01]\b/,
   );
-  expect(firstErrorsMs).toEqual([480, -500, 210, -240, 30, -350, 290]);
+  // Each clock has drifted before its node starts.
+  const firstErrorsMs = chart.picture.lines.map(({ label }) =>
+    Number(/was (\S+)/.exec(plain(label))[1].replace('−', '-')),
+  );
+  const firstLineOf = ({ id }) => cluster.truth.get(`${id}/1`).find(({ kind }) => kind === 'clock.line');
+  const clocks = cluster.nodes.filter(({ role }) => role !== 'ledger');
+  expect(firstErrorsMs).toEqual(clocks.map((node) => Math.round(firstLineOf(node).errorUs / 1e3)));
   expect(figures.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^Round \d+: \w+ adjusted/));
 });
 

@@ -10,7 +10,7 @@ import { captureRun } from '../../../../shared/teaching/report/run.ts';
 import { journalRun } from '../../../helpers/swarm/journal-run.ts';
 
 const edits = ['6s kill master', '9s restart master', '12s partition kmc,mit/tapmi,sols,master', '15s heal'];
-const { journal, cast, history, messages } = journalRun(edits);
+const { journal, cast, history, messages } = journalRun(edits, { drifts: 'real' });
 const wallUs = Date.UTC(2027, 0, 5, 23, 59, 50) * 1e3;
 const capture = (more = {}, from = journal, untilUs = undefined) =>
   captureRun(from, { nodes: cast.nodes, runtime: 'docker', wall: { wallUs }, setup: null, ...more }, untilUs);

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { explainCorrection } from '../../../../../shared/monitor/steps/clocks/explain.ts';
 import { recalculateCorrection } from '../../../../helpers/sim/calculator.ts';
 import { clockRun, recalculateRun } from '../../../../helpers/sim/clock-runs.ts';
+import { plain } from '../../../../helpers/sim/stories.ts';
 
 const slow = '2s delay kmc:master constant:30ms';
 
@@ -23,6 +24,38 @@ it.each([
   const run = clockRun(edits, { clock, tuning, spanS: 14 });
   const text = JSON.stringify(recalculateRun(run).map((one) => explainCorrection(one, run.cast).story));
   expect(subjects.filter((subject) => !text.includes(subject))).toEqual([]);
+});
+
+const storiesOf = (run) =>
+  recalculateRun(run).map((one) => ({ ...one, text: plain(JSON.stringify(explainCorrection(one, run.cast).story)) }));
+
+it.each([1, 2])('gives every round of the default cluster by the formulas of the textbook, with seed %i', (seed) => {
+  const edits = ['7s delay kmc:master exponential:40ms', '12s delay mit:master constant:300ms', '22s step sols 400ms'];
+  const run = clockRun(edits, { clock: 'berkeley', drifts: 'large', seed, spanS: 35 });
+  const rounds = storiesOf(run).filter(({ kind }) => kind === 'round');
+  expect(rounds).toHaveLength(run.history.filter(({ kind }) => kind === 'berkeley.round-finished').length);
+  for (const { text, answers, clocks } of rounds) {
+    expect(text).toContain('reported time + RTT / 2 − own time');
+    // An answer is kept only if the clock has moved by exactly the average minus its offset.
+    expect(answers.map(({ kind }) => kind)).toEqual(clocks.map(() => 'berkeley.adjusted'));
+  }
+  expect(rounds.map(({ text }) => text).join()).toMatch(
+    /polls kmc \d times.*no usable REPORT from mit.*leaves out sols/,
+  );
+});
+
+it.each([1, 2])('gives every reading of the default cluster by its formula, with seed %i', (seed) => {
+  const run = clockRun(['7s delay kmc:master exponential:80ms'], {
+    clock: 'cristian',
+    drifts: 'large',
+    seed,
+    spanS: 25,
+  });
+  const readings = storiesOf(run);
+  expect(readings).toHaveLength(run.history.filter(({ kind }) => kind === 'cristian.compared').length);
+  expect(readings.filter(({ text }) => !text.includes('adjusted its clock') || text.includes('does not rely'))).toEqual(
+    [],
+  );
 });
 
 it('fails for a result that the formula does not give, and for a number without a source', () => {

@@ -30,7 +30,13 @@ function randomRun(seed) {
     cristian: { discipline, estimator: pick(['min-rtt', 'single', 'intersection']) },
     servers: pick(['leader', 'leader', 'all']),
   };
-  return clockRun(edits, { clock: pick(['berkeley', 'cristian']), tuning, seed, spanS: 26 });
+  return clockRun(edits, {
+    clock: pick(['berkeley', 'cristian']),
+    tuning,
+    seed,
+    spanS: 26,
+    drifts: pick(['large', 'real']),
+  });
 }
 
 it('every number of random runs can be recalculated', { timeout: 0 }, () => {

@@ -28,12 +28,34 @@ it.each([
   [['5s partition kmc/mit,tapmi,sols,master', '9s step kmc 200ms', '12s heal'], 'cristian', ['repair']],
   [['5s step master 200ms', '11s kill master 2s'], 'cristian', ['restart', 'adoption']],
 ])('the steps of %j under %s are true', (edits, clock, kinds) => {
-  const run = journalRun(edits, { instead: { clock, mutex: null }, spanS: 20 });
+  const run = journalRun(edits, { instead: { clock, mutex: null }, spanS: 20, drifts: 'real' });
   expect(expectTrueSteps(run)).toEqual(expect.arrayContaining(kinds));
 });
 
+it.each([
+  [
+    ['11s switch sync=off', '31s switch sync=on'],
+    ['drift', 'repair'],
+  ],
+  [
+    ['11s partition mit,sols/kmc,tapmi,master,mobile,laptop', '41s heal'],
+    ['drift', 'repair'],
+  ],
+  [['11s scramble', '19s switch period=2s'], ['jump']],
+  [
+    ['11s step mobile 500ms', '30s kill mit 9s'],
+    ['jump', 'restart'],
+  ],
+  [['8s delay kmc:master constant:30ms', '14s delay mit:master constant:300ms', '24s step sols 400ms'], ['jump']],
+])('the steps of %j with large drifts are true', (edits, kinds) => {
+  for (const clock of ['berkeley', 'cristian'])
+    expect(expectTrueSteps(journalRun(edits, { instead: { clock, mutex: null }, spanS: 55 }))).toEqual(
+      expect.arrayContaining(kinds),
+    );
+});
+
 it('the steps of devices that use Marzullo’s algorithm are true', () => {
-  const scenario = { ...clusterOf(), tuning: { servers: 'all' } };
+  const scenario = { ...clusterOf(5, 'real'), tuning: { servers: 'all' } };
   const run = journalRun(['6s kill mit', '7s lose all 0.1 4s', '8s step mobile 500ms'], {
     scenario,
     instead: { mutex: null },
@@ -44,7 +66,7 @@ it('the steps of devices that use Marzullo’s algorithm are true', () => {
 
 it('the steps of a program are true, and begin after its previous adjustment', () => {
   // The built-in algorithm stands in for a program that sends the same messages.
-  const run = journalRun([], { instead: { mutex: null }, spanS: 10 });
+  const run = journalRun([], { instead: { mutex: null }, spanS: 10, drifts: 'real' });
   const asProgram = (event) => (event.kind === 'berkeley.adjusted' ? { ...event, kind: 'program.adjusted' } : event);
   const page = pageOf({ ...run, history: run.history.map(asProgram) });
   const between = (...span) =>
@@ -69,6 +91,13 @@ it('the steps of a program are true, and begin after its previous adjustment', (
 
 it('the steps of random runs are true', { timeout: 0 }, () => {
   const check = (seed) =>
-    expectTrueSteps(randomJournalRun(seed, { instead: { mutex: null }, spanS: 20, size: [5, 3, 5, 8][seed % 4] }));
+    expectTrueSteps(
+      randomJournalRun(seed, {
+        instead: { mutex: null },
+        spanS: 20,
+        size: [5, 3, 5, 8][seed % 4],
+        drifts: seed % 3 === 0 ? 'real' : 'large',
+      }),
+    );
   swarm(Number(process.env.SEEDS ?? 4), check, 'of-the-day');
 });
