@@ -19,8 +19,8 @@ export const algorithmOf = (choice: AlgorithmVariable): string => `algorithm=~"$
 export const kindOf = (choice: AlgorithmVariable): string =>
   `kind=~"$${choice}[.].+",kind!~"program[.](${algorithmVariables.filter((other) => other !== choice).join('|')}).*"`;
 
-/** Clocks that are further apart than this are not in sync. It equals `maxInSyncUs` of the console. */
-export const maxInSyncSeconds = 0.01;
+/** Clocks that are further apart than this are not in sync. While the console is down, its last value applies. */
+export const inSyncLimit = 'cluster:lockstep_clock_in_sync_limit_seconds:last';
 
 /** A subquery over each second of a range. Without the offset, Prometheus 2 would include both ends. */
 const everySecondOf = (range: string): string => `[${range}:1s] offset -1ms`;
@@ -88,7 +88,8 @@ export function notRunning(matchers: string): string {
 /**
  * The verdict on each invariant as a number. All series of an invariant are 0 until the invariant has been checked. The
  * query returns no value for that time, so the panel shows a gap and not `holds`. An expected violation that is over has
- * the number after the last verdict's.
+ * the number after the last verdict's. Berkeley's invariants have no value while another algorithm runs, unless they
+ * found a bug.
  */
 export function verdictsOn(invariants: string): string {
   const verdicts = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
@@ -98,5 +99,6 @@ export function verdictsOn(invariants: string): string {
     .join(' + on (rule) ');
   const isOver = 'lockstep_rule_verdict{verdict="expected-violation"} * on (rule) (1 - lockstep_rule_violated)';
   const step = verdicts.length - verdicts.indexOf('expected-violation');
-  return `(${verdict} + on (rule) (${step} * ${isOver})) and on (rule) (lockstep_rule_verdict == 1)`;
+  const unused = `lockstep_rule_verdict{rule=~"berkeley[.].+",verdict="bug"} == 0 unless on () lockstep_console_clock_correction{algorithm="berkeley"}`;
+  return `(${verdict} + on (rule) (${step} * ${isOver})) and on (rule) (lockstep_rule_verdict == 1) unless on (rule) (${unused})`;
 }

@@ -72,7 +72,10 @@ interface TimeSeriesSpec extends PanelSpec {
   /** Draws each series as a band on top of the one before. */
   readonly isStacked?: boolean;
   /** The default suits counts: without a soft maximum, Grafana draws a line at zero under an axis up to 100. */
-  readonly axis?: Pick<GraphStyle, 'axisSoftMin' | 'axisSoftMax' | 'axisCenteredZero' | 'scaleDistribution'>;
+  readonly axis?: Pick<
+    GraphStyle,
+    'axisSoftMin' | 'axisSoftMax' | 'axisCenteredZero' | 'axisWidth' | 'scaleDistribution'
+  >;
 }
 
 /** Lines over time, with a gap while a node is down. */
@@ -123,9 +126,13 @@ export interface StatSpec extends PanelSpec {
   readonly decimals?: number;
   /** `name` shows the name of the series instead of its value. */
   readonly shows?: 'value' | 'name' | 'value_and_name';
+  /** Puts the value below the name. */
+  readonly isStacked?: boolean;
   /** The text for the value `absent`. */
   readonly whenAbsent?: string;
-  readonly hasNodeColours?: boolean;
+  /** The text for each value, counted from 0. */
+  readonly texts?: readonly string[];
+  readonly overrides?: readonly Override[];
 }
 
 const statOptions: Omit<Options<'stat'>, 'textMode'> = {
@@ -144,8 +151,10 @@ export function stat({
   colours = [],
   decimals,
   shows = 'value',
+  isStacked = false,
   whenAbsent,
-  hasNodeColours = false,
+  texts = [],
+  overrides = [],
   ...spec
 }: StatSpec): Panel {
   // Grafana gives the first step's colour to a panel without a value.
@@ -153,13 +162,13 @@ export function stat({
     { color: 'text', value: null },
     ...colours.map(([value, color]) => ({ color, value })),
   ];
+  const mapped = [...texts.entries(), ...(whenAbsent === undefined ? [] : [[absent, whenAbsent] as const])];
+  const options = Object.fromEntries(mapped.map(([value, text], index) => [value, { text, index }]));
   const defaults: Defaults<'stat'> = {
     color: { mode: 'thresholds' },
     noValue: '–',
     ...(decimals === undefined ? {} : { decimals }),
-    ...(whenAbsent === undefined
-      ? {}
-      : { mappings: [{ type: 'value', options: { [absent]: { text: whenAbsent, index: 0 } } }] }),
+    ...(mapped.length === 0 ? {} : { mappings: [{ type: 'value', options }] }),
     thresholds: { mode: 'absolute', steps },
   };
   return panel(
@@ -169,9 +178,10 @@ export function stat({
     {
       ...statOptions,
       textMode: shows,
+      wideLayout: !isStacked,
       ...(shows === 'value_and_name' ? { text: { titleSize: 14, valueSize: 24 } } : {}),
     },
-    hasNodeColours ? nodeOverrides : [],
+    overrides,
   );
 }
 
@@ -179,19 +189,19 @@ export function stat({
  * A number under the name of each node, always in the same order. Prometheus sorts only the result of a range query. So
  * the queries are range queries, and each selector needs `@ end()`, or a series that has ended would keep its number.
  */
-export function numberRow(spec: PanelSpec): Panel {
+export function numberGrid(spec: PanelSpec): Panel {
   const defaults: Defaults<'stat'> = {
     color: { mode: 'thresholds' },
     thresholds: { mode: 'absolute', steps: [{ color: 'text', value: null }] },
-    decimals: 2,
     noValue: '–',
     mappings: [{ type: 'special', options: { match: 'null+nan', result: { text: '–', color: 'text', index: 0 } } }],
   };
-  // Without `valueSize`, Grafana fits the numbers into their places.
+  // These sizes leave room for ten members and two devices.
   const options: Options<'stat'> = {
     ...statOptions,
+    orientation: 'auto',
     textMode: 'value_and_name',
-    text: { titleSize: 13 },
+    text: { titleSize: 12, valueSize: 15 },
     wideLayout: false,
   };
   return {
@@ -241,6 +251,16 @@ export function timeline({ states, namedIn, nameWidth = axisWidth, queries, ...s
 export const dashed = (names: string): Override => ({
   matcher: { id: 'byRegexp', options: names },
   properties: [{ id: 'custom.lineStyle', value: { fill: 'dash', dash: [6, 4] } }],
+});
+
+/** Draws nothing of the matching series, but the axis includes their values. */
+export const invisible = (names: string): Override => ({
+  matcher: { id: 'byRegexp', options: names },
+  properties: [
+    { id: 'custom.lineWidth', value: 0 },
+    { id: 'custom.showPoints', value: 'never' },
+    { id: 'custom.hideFrom', value: { legend: true, tooltip: true, viz: false } },
+  ],
 });
 
 /**

@@ -1,6 +1,6 @@
-/** The first row of the home dashboard: the offsets of all clocks from one origin, so that a split shows. */
+/** The present offsets of all clocks from one origin, so that a split shows. */
 import { byPeer, node } from './expressions.ts';
-import { numberRow } from './panels.ts';
+import { numberGrid } from './panels.ts';
 
 /** The second selector bridges one missed scrape. */
 const latest = (gauge: string): string => `(${gauge} @ end() or ${gauge} @ end() offset 1s)`;
@@ -17,9 +17,9 @@ const ofLeaders = `max by (leader) (${leads} * on (node) group_left () ${ofMembe
 /** A device exports its offset from its own leader. */
 const ofDevices = `(${follows} * on (leader) group_left () ${ofLeaders} + on (node) ${latest('lockstep_clock_true_offset_from_leader_seconds')})`;
 
-export const presentOffsets = numberRow({
+export const presentOffsets = numberGrid({
   id: 41,
-  title: 'Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)',
+  title: 'Offsets now, in ms',
   description:
     "Each node's clock minus the leader's clock, as it really is. If no node leads, or several do, the mean of all clocks takes the leader's place. The members come first, and then the devices. A node that does not run has a dash, and so has a device without a leader.",
   queries: [

@@ -114,7 +114,7 @@ export const verdicts = (id: number, invariants: string): Panel =>
     id,
     title: 'Invariants',
     description:
-      'A violation is expected if an assumption of the invariant was broken, for example by an injected fault. It is a bug if all assumptions held, and a bug stays red after it has ended. A gap means that there was nothing to check yet.',
+      'A violation is expected if an assumption of the invariant was broken, for example by an injected fault. It is a bug if all assumptions held, and a bug stays red after it has ended. A gap means that there was nothing to check.',
     queries: [{ expr: verdictsOn(invariants), legend: '{{rule}}' }],
     states: [
       { text: 'holds', color: 'green' },

@@ -5,6 +5,8 @@ tests:
   - name: LockstepClockOffsetHigh
     interval: 1s
     input_series:
+      # The console stops after five seconds.
+      - {series: lockstep_clock_in_sync_limit_seconds, values: '0.01x4 stale'}
       # Synchronised for ten seconds, then drifting away, then slewed back.
       - {series: 'lockstep_clock_offset_from_leader_seconds{node="kmc"}', values: '0.001x10 0.06+0.001x20 0.08-0.004x20 0x20'}
       # The same offset, but constant, and measured with jitter.
@@ -24,6 +26,24 @@ tests:
           - exp_labels: {node: sols, severity: warning}
             exp_annotations: {summary: 'The offset of sols from the leader is +0.070 s, and it is not shrinking.'}
       - {eval_time: 70s, alertname: LockstepClockOffsetHigh, exp_alerts: []}
+
+  - name: LockstepClockOffsetHigh with large drifts
+    interval: 1s
+    input_series:
+      # A period of 60 s, and from 70 s on one of 5 s.
+      - {series: lockstep_clock_in_sync_limit_seconds, values: '2.4x69 0.2x50'}
+      # One ordinary period at the largest drift, and its correction.
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="kmc"}', values: '0+0.02x60 1.17-0.03x39 0x20'}
+      # This clock is never corrected.
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="mit"}', values: '-1.1x99 0x20'}
+    alert_rule_test:
+      - {eval_time: 60s, alertname: LockstepClockOffsetHigh, exp_alerts: []}
+      - eval_time: 80s
+        alertname: LockstepClockOffsetHigh
+        exp_alerts:
+          - exp_labels: {node: mit, severity: warning}
+            exp_annotations: {summary: 'The offset of mit from the leader is -1.100 s, and it is not shrinking.'}
+      - {eval_time: 110s, alertname: LockstepClockOffsetHigh, exp_alerts: []}
 
   - name: LockstepClockBoundBroken
     interval: 1s
@@ -101,6 +121,20 @@ tests:
     alert_rule_test:
       - {eval_time: 29s, alertname: LockstepClockNotSynchronised, exp_alerts: []}
       - eval_time: 36s
+        alertname: LockstepClockNotSynchronised
+        exp_alerts:
+          - exp_labels: {node: kmc, state: synchronized, severity: warning}
+            exp_annotations: {summary: kmc is not synchronised.}
+
+  - name: LockstepClockNotSynchronised after a start with a long period
+    interval: 1s
+    input_series:
+      - {series: 'lockstep_clock_state{node="kmc",state="synchronized"}', values: '0x100'}
+      - {series: 'process_start_time_seconds{node="kmc"}', values: '0x100'}
+      - {series: lockstep_clock_period_seconds, values: '60x100'}
+    alert_rule_test:
+      - {eval_time: 89s, alertname: LockstepClockNotSynchronised, exp_alerts: []}
+      - eval_time: 96s
         alertname: LockstepClockNotSynchronised
         exp_alerts:
           - exp_labels: {node: kmc, state: synchronized, severity: warning}
@@ -294,7 +328,11 @@ tests:
       - {series: 'lockstep_messages_total{node="mit",kind="ricart-agrawala.reply",outcome="dropped"}', values: '0+1x60'}
       - {series: 'lockstep_mutex_entries_total{node="kmc",algorithm="ricart-agrawala"}', values: '0+1x60'}
       - {series: 'lockstep_mutex_entries_total{node="kmc",algorithm="raymond"}', values: '0x60'}
+      - {series: 'lockstep_clock_in_sync_limit_seconds{node="console"}', values: '0.4x4 0.2x4 stale'}
     promql_expr_test:
+      - expr: cluster:lockstep_clock_in_sync_limit_seconds:last
+        eval_time: 50s
+        exp_samples: [{labels: 'cluster:lockstep_clock_in_sync_limit_seconds:last', value: 0.2}]
       - expr: cluster:lockstep_election_is_leader:sum
         eval_time: 10s
         exp_samples: [{labels: 'cluster:lockstep_election_is_leader:sum', value: 1}]

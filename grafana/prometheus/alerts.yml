@@ -1,17 +1,19 @@
 # Alert rules. There is no Alertmanager: alerts appear in Prometheus.
 #
-# The thresholds assume that an election takes a second and that clocks are corrected every two seconds. `critical` means that an
+# The thresholds assume that an election takes a second. Those for clocks follow from the console's limits. `critical` means that an
 # invariant is violated or that there is no leader, even if an injected fault is the cause (a clock jump, fencing switched off, a
 # paused lock holder). `warning` is the expected effect of a fault. `info` means that the host is too slow for reliable
 # measurements.
 groups:
   - name: clocks
     rules:
-      # The offset is above 50 ms and not shrinking. A change below 1 ms per second is jitter; a slew changes it by 50 ms per second.
+      # The offset is above five times the limit of clocks in sync, and not shrinking. A change below 1 ms per second is jitter; a slew
+      # changes it by 50 ms per second.
       - alert: LockstepClockOffsetHigh
         expr: >-
-          (lockstep_clock_offset_from_leader_seconds > 0.05 and deriv(lockstep_clock_offset_from_leader_seconds[10s]) >= -0.001)
-          or (lockstep_clock_offset_from_leader_seconds < -0.05 and deriv(lockstep_clock_offset_from_leader_seconds[10s]) <= 0.001)
+          (lockstep_clock_offset_from_leader_seconds > 0 and deriv(lockstep_clock_offset_from_leader_seconds[10s]) >= -0.001
+          or lockstep_clock_offset_from_leader_seconds < 0 and deriv(lockstep_clock_offset_from_leader_seconds[10s]) <= 0.001)
+          and abs(lockstep_clock_offset_from_leader_seconds) > 5 * scalar(cluster:lockstep_clock_in_sync_limit_seconds:last)
         for: 5s
         labels: {severity: warning}
         annotations: {summary: 'The offset of {{ $labels.node }} from the leader is {{ $value | printf "%+.3f" }} s, and it is not shrinking.'}
@@ -34,8 +36,10 @@ groups:
         annotations: {summary: 'The estimated offset of {{ or $labels.node "a scrambled clock" }} is wrong by {{ $value | printf "%.6f" }} s, which exceeds its error bound.'}
 
       - alert: LockstepClockNotSynchronised
-        # The first correction waits for ten scrapes of every node, so a node that has just started is left out.
-        expr: lockstep_clock_state{state="synchronized"} == 0 unless on (node) (time() - process_start_time_seconds < 30)
+        # A node that has just started is left out: it waits for the other members, and then for a round.
+        expr: >-
+          lockstep_clock_state{state="synchronized"} == 0
+          unless on (node) (time() - process_start_time_seconds < 30 + scalar(max(lockstep_clock_period_seconds) or vector(0)))
         for: 5s
         labels: {severity: warning}
         annotations: {summary: '{{ $labels.node }} is not synchronised.'}

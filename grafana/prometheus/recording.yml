@@ -6,6 +6,10 @@ groups:
       - record: cluster:lockstep_election_is_leader:sum
         expr: sum(lockstep_election_is_leader)
 
+      # While the console is down, the rule repeats its own last value.
+      - record: cluster:lockstep_clock_in_sync_limit_seconds:last
+        expr: max(lockstep_clock_in_sync_limit_seconds) or max(cluster:lockstep_clock_in_sync_limit_seconds:last)
+
       - record: cluster:lockstep_messages:rate5s
         expr: sum by (kind, outcome) (rate(lockstep_messages_total[5s]))
 

@@ -242,7 +242,7 @@ test('Prometheus answers every query of the dashboards, and Grafana has them', a
   // One panel shows only faults that are active during a scrape.
   await inject('lie', 'laptop', '5ms');
   // Whether the hosts' clocks have an error bound depends on the cluster.
-  const queries = panelQueries.filter(({ expr }) => expr !== 'lockstep_true_time_error_seconds > 0');
+  const queries = panelQueries.filter(({ expr }) => expr !== '1000 * lockstep_true_time_error_seconds > 0');
   await prometheus.query('lockstep_true_time_error_seconds > 0');
   let unanswered = queries;
   const findErrors = async () => {

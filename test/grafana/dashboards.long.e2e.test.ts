@@ -13,7 +13,6 @@ import {
   eventually,
   inStep,
   json,
-  named,
   type Running,
   report,
   start,
@@ -43,7 +42,7 @@ const election = 'bully';
 
 /** Queries that return nothing in this run, with the reason. */
 const emptyByDesign: Readonly<Record<string, string>> = {
-  'lockstep_true_time_error_seconds > 0': 'all containers here share the clock of one host',
+  '1000 * lockstep_true_time_error_seconds > 0': 'all containers here share the clock of one host',
 };
 
 /** Only the scramble is sure to set the clocks apart, so its test checks this query. */
@@ -219,7 +218,7 @@ const redPanels = ({ panels }: Screen): readonly string[] =>
 
 /** These timelines keep a red band for the time in which a member did not run. */
 const timelinesOfMembers = [
-  'Who led, and who was not running',
+  'Which algorithm ran, who led, and who was not running',
   'Role of each member',
   'Which members can reach the others',
 ];
@@ -234,14 +233,6 @@ async function expectLastEvent({ at, figuresOf }: Screen, event: string | RegExp
   expect(happened, Object.keys(figures)[0]).toBeGreaterThanOrEqual(from);
   expect(Object.keys(figures)[0]).toMatch(event);
   expect(happened).toBeLessThanOrEqual(to);
-}
-
-/** Checks that the panel names this node, with the highest offset that the console had for it in these states. */
-function expectFurthestAhead({ figuresOf }: Screen, name: string, states: readonly StateView[]): void {
-  const figures = figuresOf('Furthest ahead in the graph');
-  expect(Object.keys(figures)).toEqual([name]);
-  const ahead = states.map((state) => (named(state, name).clock.trueOffsetFromLeaderUs ?? 0) / 1e6);
-  expect(figures[name]).toBeCloseTo(Math.max(...ahead), 2);
 }
 
 beforeAll(async () => {
@@ -269,21 +260,8 @@ describe('a run', () => {
   test('in which the panels agree with the console a minute after the start, and none warns', async () => {
     const screen = await readAgreeingPanels(started + 62);
     expect(otherRedPanels(screen)).toEqual([]);
-    expect(statsWithoutState(screen.panels)).toEqual([
-      'Last event',
-      'Furthest ahead in the graph',
-      'Failure detection time',
-      'Waiting',
-    ]);
+    expect(statsWithoutState(screen.panels)).toEqual(['Last event', 'Failure detection time', 'Waiting']);
     await expectLastEvent(screen, 'The cluster started', 0, started + 5);
-    // kmc starts furthest ahead of master. An offset from an earlier leader can be larger, but not above the spread.
-    const [furthest] = Object.values(screen.figuresOf('Furthest ahead in the graph'));
-    const kmc = observed.answers.map((state) => named(state, 'kmc')).filter(({ leader }) => leader === 'master');
-    const aheadUs = kmc.map(({ clock }) => clock.trueOffsetFromLeaderUs ?? 0);
-    // No scrape may see an offset that lasts less than a second. Ten answers take longer than that.
-    const lastingUs = aheadUs.slice(9).map((_, i) => Math.min(...aheadUs.slice(i, i + 10)));
-    expect(furthest).toBeGreaterThan(Math.max(0, ...lastingUs) / 1e6 - 0.005);
-    expect(furthest).toBeLessThan(Math.max(...observed.answers.map(({ spreadUs }) => spreadUs ?? 0)) / 1e6 + 0.005);
   });
 
   test('in which Prometheus and the console count the same messages', async () => {
@@ -373,6 +351,10 @@ describe('a run', () => {
     const screen = await readAgreeingPanels(began + rangeSeconds);
     expect(redPanels(screen)).toEqual([]);
     expect(Object.keys(screen.figuresOf('Spread'))).toEqual(['clocks agree']);
+    // No ordinary round is an alarm.
+    const lastMinute = (expr: string) => prometheus.range(expr, screen.at - 60, screen.at);
+    expect(await lastMinute(clocksDiffer.expr)).toEqual([]);
+    expect(await lastMinute('ALERTS{alertname=~"LockstepClock.+",alertstate="firing"}')).toEqual([]);
   });
 
   test('in which the leader is killed, the leadership series shows it within two scrapes, and the panels agree', async () => {
@@ -524,15 +506,11 @@ describe('after the run', () => {
 
 describe('faults that break the error bounds and the election', () => {
   test('20 s after a scramble, the panels agree with the console, and it has raised one alert', async () => {
-    const first = observed.answers.length;
     const scrambling = now();
     await command('scramble');
     const scrambled = now();
     const screen = await readAgreeingPanels(scrambled + 20);
     await expectLastEvent(screen, 'Clocks were set apart', scrambling, scrambled + 5);
-    // A scramble reverses its steps if the group is far ahead of true time, as it can be after a slow start.
-    const isReversed = named(observed.answers[first - 1], 'master').clock.errorUs > 40_000;
-    expectFurthestAhead(screen, isReversed ? 'mit' : 'kmc', observed.answers.slice(first));
     expect(findShapeError(clocksDiffer, await prometheus.range(clocksDiffer.expr, scrambling, now()))).toBeUndefined();
     await waitForLeader('master');
     const fired = await prometheus.range('ALERTS{alertname=~"LockstepClock.+",alertstate="firing"}', scrambling, now());

@@ -13,12 +13,10 @@ import { readFileSync } from 'node:fs';
 import { parseEnv } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { maxInSyncSeconds } from '../../grafana/build/expressions.ts';
 import { parseCluster } from '../../services/common/cluster.ts';
 import { electionKinds, electionNames } from '../../shared/algorithms/elections/index.ts';
 import { kindsOf, lockNames } from '../../shared/algorithms/locks/index.ts';
 import { assignHues, ledgerHue } from '../../shared/monitor/steps/hues.ts';
-import { maxInSyncUs } from '../../shared/runtime/clock-agreement.ts';
 import { type Metric, metrics } from '../../shared/runtime/metrics/metrics.ts';
 import { allValues, dashboards, fixedColourOf, panels } from '../helpers/grafana/dashboards.ts';
 import { rangeSeconds, substituteVariables } from '../helpers/grafana/expressions.ts';
@@ -106,18 +104,24 @@ describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the fi
 });
 
 describe('the home dashboard', () => {
-  const [, numbers, , offsets] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
+  const [, offsets, timeline, algorithm, , numbers] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
 
-  test('calls clocks in sync within the same limit as the console', () =>
-    expect(maxInSyncSeconds * 1e6).toBe(maxInSyncUs));
-
-  test('draws the offsets on a linear axis that never magnifies clocks in sync', () => {
-    const { custom } = offsets.fieldConfig.defaults;
-    expect(custom).toMatchObject({ axisCenteredZero: true, axisSoftMin: -0.01, axisSoftMax: 0.01 });
-    expect(custom.scaleDistribution).toBeUndefined();
+  test('draws the offsets on a linear axis that need not include zero', () => {
+    expect(offsets.title).toContain('offset');
+    expect(Object.keys(offsets.fieldConfig.defaults.custom).filter((key) => /^(axis|scale)/.test(key))).toEqual([
+      'axisWidth',
+    ]);
   });
 
-  test('begins with the present offsets, under their names, from queries that Prometheus sorts', () => {
+  test('has the timeline right under that graph, on the same time axis', () => {
+    const { x, y, w, h } = offsets.gridPos;
+    expect(timeline).toMatchObject({ type: 'state-timeline', gridPos: { x, w, y: y + h } });
+    expect(timeline.fieldConfig.defaults.custom.axisWidth).toBe(offsets.fieldConfig.defaults.custom.axisWidth);
+  });
+
+  test('names the algorithm', () => expect(algorithm).toMatchObject({ type: 'stat', title: 'Algorithm' }));
+
+  test('shows the present offsets, under their names, from queries that Prometheus sorts', () => {
     expect(numbers).toMatchObject({
       type: 'stat',
       options: { textMode: 'value_and_name', wideLayout: false },
@@ -130,13 +134,9 @@ describe('the home dashboard', () => {
     });
   });
 
-  test('has room for the offsets of ten members and two devices', () =>
-    expect(widthOf(numbers) / 12).toBeGreaterThanOrEqual(64));
-
-  test('gives more than half of the first screen to the graph of offsets', () => {
-    const { w, y, h } = offsets.gridPos;
-    expect(offsets.title).toContain('offset');
-    expect((w * h) / (24 * (y + h))).toBeGreaterThan(0.5);
+  test('gives more than half of the first screen to the graph of offsets and its timeline', () => {
+    const { w, y, h } = timeline.gridPos;
+    expect((w * (offsets.gridPos.h + h)) / (24 * (y + h))).toBeGreaterThan(0.5);
   });
 });
 
@@ -226,7 +226,7 @@ describe('colours', () => {
   test('of the past, only a bug and a node that does not run are red, as in the web UI', () => {
     for (const { type, title, fieldConfig } of panels.filter(({ type }) => type !== 'stat')) {
       const red = JSON.stringify(fieldConfig).match(/(?:"text":"[^"]+",)?"\w+":"(?:\w+-)*red"/g) ?? [];
-      const states = JSON.stringify(fieldConfig).match(/"text":"(?:bug|not running)"/g) ?? [];
+      const states = JSON.stringify(fieldConfig).match(/"text":"(?:bug|not running|down|paused|unreachable)"/g) ?? [];
       expect(red, `${type} ${title}`).toEqual(states.map((state) => `${state},"color":"red"`));
     }
   });

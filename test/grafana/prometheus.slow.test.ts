@@ -218,9 +218,13 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     });
   });
 
-  /** The first query of the panel with this title. */
-  const queryOf = (wanted: string): string =>
-    substituteVariables(panels.find(({ title }) => title === wanted)?.targets[0]?.expr ?? '');
+  const panelOf = (wanted: string) => panels.find(({ title }) => title === wanted);
+  const queryOf = (title: string, index = 0): string => substituteVariables(panelOf(title).targets[index].expr);
+  /** The value that the panel shows as this text. */
+  const valueOfText = (title: string, wanted: string): number => {
+    const { options } = panelOf(title).fieldConfig.defaults.mappings[0];
+    return Number(Object.keys(options).find((value) => options[value].text === wanted));
+  };
 
   test('counts a whole minute exactly, also across a restart and a pause', () => {
     const scrapes = {
@@ -252,6 +256,111 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     const state = (value) => ({ '{rule="a"}': value });
     const expected = { '5s': {}, '15s': state(0), '25s': state(3), '35s': state(2), '45s': state(5) };
     expect(checkResults(verdictsOn('a'), scrapes, expected)).toBe('ok');
+  });
+
+  test("shows no verdict on Berkeley's average under Cristian, unless it is a bug", () => {
+    const rule = 'rule="berkeley.average"';
+    const scrapes = {
+      'lockstep_console_clock_correction{algorithm="berkeley"}': '1x9 stale',
+      'lockstep_console_clock_correction{algorithm="cristian"}': '_x10 1x20',
+      [`lockstep_rule_violated{${rule}}`]: '0x30',
+      [`lockstep_rule_verdict{${rule},verdict="holds"}`]: '1x19 0x10',
+      [`lockstep_rule_verdict{${rule},verdict="bug"}`]: '0x19 1x10',
+    };
+    for (const verdict of ['at-risk', 'expected-violation', 'inconclusive'])
+      scrapes[`lockstep_rule_verdict{${rule},verdict="${verdict}"}`] = '0x30';
+    const expected = { '5s': { [`{${rule}}`]: 0 }, '15s': {}, '25s': { [`{${rule}}`]: 3 } };
+    expect(checkResults(verdictsOn('berkeley[.].+'), scrapes, expected)).toBe('ok');
+  });
+
+  describe('the home dashboard', () => {
+    const graph = 'Clock offset from true time (above zero: ahead)';
+    const timeline = 'Which algorithm ran, who led, and who was not running';
+    const inSyncLimit = 'cluster:lockstep_clock_in_sync_limit_seconds:last';
+
+    test('draws a clock that is far from the corrected ones only after its own first correction', () => {
+      // All start 2 s apart, and are corrected at 5 s. master restarts at 10 s and at 15 s, and jumps at 20 s.
+      const scrapes = {
+        'lockstep_clock_error_seconds{node="kmc"}': '2x4 8x20',
+        'lockstep_clock_state{node="kmc",state="unknown"}': '1x4 0x20',
+        'lockstep_clock_error_seconds{node="mit"}': '0x4 8x20',
+        'lockstep_clock_state{node="mit",state="unknown"}': '1x4 0x20',
+        'lockstep_clock_error_seconds{node="master"}': '-2x4 8x4 20x4 8.5x4 20x4',
+        'lockstep_clock_state{node="master",state="unknown"}': '1x4 0x4 1x9 0x4',
+        [inSyncLimit]: '0.25x25',
+      };
+      const [kmc, mit, master] = ['kmc', 'mit', 'master'].map((name) => `{node="${name}"}`);
+      const group = { [kmc]: 8_000, [mit]: 8_000 };
+      const lines = {
+        '2s': { [kmc]: 2_000, [mit]: 0, [master]: -2_000 },
+        '12s': group,
+        '17s': { ...group, [master]: 8_500 },
+        '22s': { ...group, [master]: 20_000 },
+      };
+      expect(checkResults(queryOf(graph), scrapes, lines)).toBe('ok');
+      expect(checkResults(queryOf(graph, 2), scrapes, { '12s': { '{}': 8_125 } })).toBe('ok');
+      expect(checkResults(queryOf(graph, 3), scrapes, { '12s': { '{}': 7_875 } })).toBe('ok');
+    });
+
+    test('names the algorithm, what it corrects, and its period', () => {
+      const scrapes = {
+        'lockstep_console_clock_correction{algorithm="berkeley"}': '1x9 0x9 stale',
+        'lockstep_console_clock_correction{algorithm="cristian"}': '_x20 2x9 NaN stale',
+        'lockstep_console_clock_correction{algorithm="program"}': '_x40 1x9',
+        lockstep_clock_period_seconds: '5x19 2.5x30',
+      };
+      const band = (text: string) => ({ '{}': valueOfText(timeline, text) });
+      const bands = {
+        '5s': band('Berkeley'),
+        '15s': band('stopped (Berkeley)'),
+        '25s': band('Cristian with rate correction'),
+        '35s': {},
+        '45s': band('Own program'),
+      };
+      expect(checkResults(queryOf(timeline), scrapes, bands)).toBe('ok');
+      const tile = (text: string, caption: string) => ({ [`{caption="${caption}"}`]: valueOfText('Algorithm', text) });
+      const tiles = {
+        '5s': tile('Berkeley', 'every 5 s'),
+        '15s': tile('Berkeley', 'stopped'),
+        '25s': tile('Cristian', 'every 2.5 s, corrects the rate'),
+        '30s': {},
+        '45s': tile('Own program', 'the members run'),
+      };
+      expect(checkResults(`max by (caption) (${queryOf('Algorithm')})`, scrapes, tiles)).toBe('ok');
+    });
+
+    test('gives a row to each node that led or was down in the time range', () => {
+      // master is down from 10 s to 20 s, while sols leads. laptop is paused from 12 s on. kmc only misses scrapes.
+      const scrapes = { 'up{job="lockstep",role="device",node="laptop"}': '1x11 0x200' };
+      scrapes['lockstep_console_node_state{peer="laptop"}'] = '1x11 2x200';
+      for (const [name, leads, state] of [
+        ['kmc', '0x200', '1x200'],
+        ['sols', '0x9 1x9 0x200', '1x200'],
+        ['master', '1x9 0x9 1x200', '1x9 4x9 1x200'],
+      ])
+        Object.assign(scrapes, {
+          [`up{job="lockstep",role="member",node="${name}"}`]: name === 'kmc' ? '1x9 0x9 1x200' : '1x200',
+          [`lockstep_console_node_leads{peer="${name}"}`]: leads,
+          [`lockstep_console_node_state{peer="${name}"}`]: state,
+        });
+      const rows = (texts: Readonly<Record<string, string>>) =>
+        Object.fromEntries(
+          Object.entries(texts).map(([name, text]) => [`{node="${name}"}`, valueOfText(timeline, text)]),
+        );
+      const expected = {
+        '5s': rows({ master: 'leader' }),
+        '15s': rows({ master: 'down', sols: 'leader', laptop: 'paused' }),
+        '30s': rows({ master: 'leader', sols: 'follower', laptop: 'paused' }),
+        '190s': rows({ master: 'leader', laptop: 'paused' }),
+      };
+      expect(checkResults(queryOf(timeline, 1), scrapes, expected)).toBe('ok');
+    });
+
+    test('says that the clocks agree while their spread is within the running limit', () => {
+      const scrapes = { lockstep_clock_spread_seconds: '0.125x20', [inSyncLimit]: '0.2x9 0.01x10' };
+      expect(checkResults(`max(${queryOf('Spread')})`, scrapes, { '5s': { '{}': 0.125 }, '15s': {} })).toBe('ok');
+      expect(checkResults(`max(${queryOf('Spread', 1)})`, scrapes, { '5s': {}, '15s': { '{}': 0.125 } })).toBe('ok');
+    });
   });
 
   test('calls a node down after two failed scrapes if it has run, and after 30 s if it never starts', () => {
@@ -374,9 +483,6 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     const graph = queryOf('Offset from the leader (above zero: ahead of the leader)');
     const [kmc, mit] = Object.keys(scrapes);
     expect(checkResults(graph, scrapes, { '3s': { [kmc]: 0.5, [mit]: -0.75 } })).toBe('ok');
-    expect(checkResults(queryOf('Furthest ahead in the graph'), scrapes, { '20s': { '{node="kmc"}': 0.5 } })).toBe(
-      'ok',
-    );
   });
 
   test("shows a member's present offset in ms, but no old one while the console is down", () => {
@@ -386,7 +492,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
       'up{job="lockstep",node="kmc",role="member"}': '1x10',
       'up{job="lockstep",node="mobile",role="device"}': '1x10',
     };
-    const members = queryOf('Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)');
+    const members = queryOf('Offsets now, in ms');
     const kmc = { '{node="kmc"}': 250 };
     expect(checkResults(members, scrapes, { '3s': kmc, '5s': kmc })).toBe('ok');
     expect(checkResults(`(${members}) > -Inf`, scrapes, { '7s': {} })).toBe('ok');
@@ -403,7 +509,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
       'lockstep_election_is_leader{node="master"}': '1x10',
       'up{job="lockstep",node="master",role="member"}': '1x10',
     };
-    const members = queryOf('Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)');
+    const members = queryOf('Offsets now, in ms');
     expect(checkResults(members, scrapes, { '3s': { '{node="kmc"}': -250, '{node="master"}': 0 } })).toBe('ok');
     // Both keep their place, with a dash.
     expect(checkResults(`count(${members})`, scrapes, { '8s': { '{}': 2 } })).toBe('ok');
@@ -426,7 +532,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
         [`lockstep_clock_true_offset_from_leader_seconds{node="${device}"}`]: '-0.125x5',
         [`up{job="lockstep",node="${device}",role="device"}`]: '1x5',
       });
-    const devices = substituteVariables(panels.find(({ title }) => title.startsWith('Offsets now')).targets[1].expr);
+    const devices = queryOf('Offsets now, in ms', 1);
     expect(checkResults(devices, scrapes, { '3s': { '{node="mobile"}': 125, '{node="laptop"}': -625 } })).toBe('ok');
   });
 

@@ -22,6 +22,7 @@ const released = commitsSince('0.3.0').flatMap((commit) =>
 );
 
 const verdicts = 'Invariants';
+const timeline = 'Which algorithm ran, who led, and who was not running';
 const offsets = 'Clock offset from true time (above zero: ahead)';
 
 /** The present title of each released panel that has stayed under another title. */
@@ -31,14 +32,14 @@ const renamed: Readonly<Record<string, string>> = {
   'Clock error': offsets,
   'Clock error (above zero: ahead of true time)': offsets,
   'Offset from the leader': 'Offset from the leader (above zero: ahead of the leader)',
-  'Offset from the leader now, in ms (positive: ahead of the leader)':
-    'Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)',
+  'Offset from the leader now, in ms (positive: ahead of the leader)': 'Offsets now, in ms',
+  'Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)': 'Offsets now, in ms',
   'Clock spread over time': 'Clock spread over time (logarithmic)',
   'Estimated offset from the leader': 'Offset as each node estimates it',
   'Synchronisation rounds': 'Synchronisation rounds in 10 s',
   'Clock invariants': verdicts,
-  'Error bounds': 'Drift and error bounds',
-  'Error / bound': 'Share of the error bound that is used',
+  'Error bounds': 'Drift',
+  'Drift and error bounds': 'Drift',
   'Election messages by type': 'Election messages sent in the last 10 s',
   'Election messages delivered in the last 10 s': 'Election messages sent in the last 10 s',
   'Suspected failures': 'Suspected failures in the last 10 s',
@@ -49,7 +50,8 @@ const renamed: Readonly<Record<string, string>> = {
   'Stale writes in 1 min': 'Unsafe writes',
   'Last election: messages': 'Last election: delivered',
   Down: 'Not running',
-  'Who led, and who was down': 'Who led, and who was not running',
+  'Who led, and who was down': timeline,
+  'Who led, and who was not running': timeline,
   'Stale writes rejected': 'Writes refused',
   'Stale writes accepted': 'Unsafe writes',
   'Entries per second': 'Entries of each member in the last 10 s',

@@ -19,6 +19,7 @@ import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { labelsOf } from '../../../shared/runtime/metrics/kinds.ts';
 import {
   type CostEdge,
+  clockCorrections,
   lastingFaults,
   type MetricName,
   shownClockStates,
@@ -73,6 +74,7 @@ export function consoleMetrics(
     }
     registry.set('lockstep_clock_spread_seconds', {}, spreadUs === null ? Number.NaN : spreadUs / 1e6);
     registry.set('lockstep_true_time_error_seconds', {}, maxHostSkewUs(hosts) / 1e6);
+    setClockSettings(registry, state, running.clock);
     setNodeStates(registry, state);
     setLastEvent(registry, monitor);
     setLastElection(registry, elections.last);
@@ -118,6 +120,20 @@ export function consoleMetrics(
       return registry.text();
     },
   };
+}
+
+function setClockSettings(registry: Meters, { clockLimits, setup }: StateView, algorithm: string): void {
+  registry.set('lockstep_clock_period_seconds', {}, clockLimits.periodUs / 1e6);
+  registry.set('lockstep_clock_drift_per_period_seconds', {}, clockLimits.driftUs / 1e6);
+  registry.set('lockstep_clock_in_sync_limit_seconds', {}, clockLimits.inSyncUs / 1e6);
+  registry.set('lockstep_console_clock_correction', { algorithm }, correctionIndexOf(setup));
+}
+
+function correctionIndexOf(setup: StateView['setup']): number {
+  if (setup === null) return Number.NaN;
+  if (setup.sync === 'off') return clockCorrections.indexOf('none');
+  const correctsRate = setup.clock !== 'program' && setup.discipline !== 'offset';
+  return clockCorrections.indexOf(correctsRate ? 'rate' : 'time');
 }
 
 function setNodeStates(registry: Meters, cluster: StateView): void {

@@ -51,6 +51,9 @@ export const clockStates: Readonly<Record<Status, string>> = {
 /** The statuses that the console shows for a clock (`shared/runtime/sentences/sync-status.ts`). The metric's value is the index. */
 export const shownClockStates = ['unknown', 'synchronized', 'catching-up', 'free-running', 'disrupted'] as const;
 
+/** What the synchronisation corrects: nothing while it is stopped, the time, or also the rate. The metric's value is the index. */
+export const clockCorrections = ['none', 'time', 'rate'] as const;
+
 /** The roles of a node in elections. */
 export const electionRoles = ['follower', 'candidate', 'leader'] as const;
 export type ElectionRole = (typeof electionRoles)[number];
@@ -163,7 +166,7 @@ export const metrics = {
   ),
   lockstep_console_clock_state: gauge(
     consoleOnly,
-    "Status of the peer's clock as the console shows it: 0 unknown, 1 within 10 ms of its leader, 2 catching up, 3 free-running, 4 disrupted. NaN while the peer is down.",
+    "Status of the peer's clock as the console shows it: 0 unknown, 1 in sync with its leader, 2 catching up, 3 free-running, 4 disrupted. NaN while the peer is down.",
     { peer: 'peers' },
   ),
   lockstep_clock_drift_estimate_ratio: gauge(
@@ -192,6 +195,20 @@ export const metrics = {
   lockstep_clock_spread_seconds: gauge(
     consoleOnly,
     "Largest difference between two members' disciplined clocks, at one instant. NaN while fewer than two are up.",
+  ),
+  lockstep_clock_period_seconds: gauge(consoleOnly, 'The period T: the time between two rounds or readings.'),
+  lockstep_clock_drift_per_period_seconds: gauge(
+    consoleOnly,
+    '2ρT: how far two clocks within the assumed drift ρ can move apart in one period.',
+  ),
+  lockstep_clock_in_sync_limit_seconds: gauge(
+    consoleOnly,
+    'Largest difference between clocks that are in sync: 4ρT, and at least 10 ms.',
+  ),
+  lockstep_console_clock_correction: gauge(
+    consoleOnly,
+    "What the members' clock algorithm corrects: 0 nothing, because it is stopped, 1 the time, 2 also the rate. NaN while no member runs.",
+    { algorithm: 'clock' },
   ),
 
   lockstep_true_time_error_seconds: gauge(

@@ -6,9 +6,8 @@
  */
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { presentOffsetsOf } from '../../../shared/monitor/frames/present-offsets.ts';
-import { maxInSyncUs } from '../../../shared/runtime/clock-agreement.ts';
 import { shownStatusOf } from '../../../shared/runtime/sentences/sync-status.ts';
-import { colourOfSeries, type PanelJson, panels } from '../grafana/dashboards.ts';
+import { colourOfSeries, fixedColourOf, type PanelJson, panels } from '../grafana/dashboards.ts';
 import { rangeSeconds, substituteVariables } from '../grafana/expressions.ts';
 import { clockNodes } from './cluster.ts';
 import type { Prometheus } from './prometheus.ts';
@@ -38,7 +37,7 @@ async function readPanel(prometheus: Prometheus, panel: PanelJson, at: number): 
   const { title, type, targets, fieldConfig } = panel;
   const mapped = fieldConfig.defaults.mappings?.[0]?.options ?? {};
   const series: { name: string; values: readonly (readonly [number, number])[] }[] = [];
-  for (const { expr, legendFormat } of targets)
+  for (const { expr, legendFormat } of targets.filter((target) => !target.legendFormat.endsWith('of the axis')))
     for (const { metric, values } of await prometheus.range(
       substituteVariables(expr),
       type === 'stat' ? at : at - rangeSeconds,
@@ -51,7 +50,8 @@ async function readPanel(prometheus: Prometheus, panel: PanelJson, at: number): 
   const colourOf = (name: string, index: number, value: number): string | undefined => {
     if (type === 'timeseries') return colourOfSeries(panel, name, index);
     if (type === 'state-timeline') return mapped[value]?.color;
-    return fieldConfig.defaults.thresholds?.steps.findLast((step) => value >= (step.value ?? -Infinity))?.color;
+    const step = fieldConfig.defaults.thresholds?.steps.findLast((each) => value >= (each.value ?? -Infinity));
+    return fixedColourOf(panel, name) ?? step?.color;
   };
   const colours = series.flatMap(({ name, values }, i) =>
     values.flatMap(([, value]) => colourOf(name, i, value) ?? []),
@@ -88,6 +88,9 @@ const sidesOf = ({ faults }: StateView): readonly (readonly string[])[] =>
     .flatMap(({ args }) => args.join('/').split('/'))
     .map((side) => side.split(','));
 
+const algorithmOf = ({ setup }: StateView): string => (setup?.clock === 'berkeley' ? 'Berkeley' : 'Cristian');
+const correctsRate = ({ setup }: StateView): boolean => setup?.discipline !== 'offset';
+
 const statusTexts = {
   unknown: 'not in sync',
   synchronized: 'in sync',
@@ -110,6 +113,14 @@ const clockFigure = (read: (node: NodeView) => number | undefined): Expectation 
   tolerance: 0.001,
   figures: (state) => byNode(runningClocks(state), read),
 });
+const offsetFigure = (read: (node: NodeView) => number | null): Expectation => ({
+  tolerance: 0.001,
+  figures: (state) => ({
+    ...byNode(runningClocks(state), (node) => scaled(read(node), 1e-6)),
+    'upper limit': state.clockLimits.inSyncUs / 1e6,
+    'lower limit': -state.clockLimits.inSyncUs / 1e6,
+  }),
+});
 const minuteCount = (name: string, total: (state: StateView) => number | undefined): Expectation => ({
   period: 60,
   figures: (state, before) => ({ [name]: (total(state) ?? 0) - (total(before) ?? 0) }),
@@ -117,15 +128,16 @@ const minuteCount = (name: string, total: (state: StateView) => number | undefin
 
 /** What a panel must show, by its title. */
 const expectations: Readonly<Record<string, Expectation>> = {
-  'Offset from the leader (above zero: ahead of the leader)': clockFigure(({ clock }) =>
-    scaled(clock.trueOffsetFromLeaderUs, 1e-6),
-  ),
-  'Offsets now, in ms ahead of the leader (or of the mean, if none or several lead)': {
+  'Offset from the leader (above zero: ahead of the leader)': offsetFigure(({ clock }) => clock.trueOffsetFromLeaderUs),
+  'Offsets now, in ms': {
     figures: (state) => byNode(clockNodes(state), ({ id }) => scaled(presentOffsetsOf(state).offsetsUs.get(id), 1e-3)),
     tolerance: 1,
   },
-  'Offset as each node estimates it': clockFigure(({ clock }) => scaled(clock.offsetFromLeaderUs, 1e-6)),
-  'Clock offset from true time (above zero: ahead)': clockFigure(({ clock }) => scaled(clock.errorUs, 1e-6)),
+  'Offset as each node estimates it': offsetFigure(({ clock }) => clock.offsetFromLeaderUs),
+  'Clock offset from true time (above zero: ahead)': {
+    ...clockFigure(({ clock }) => scaled(clock.errorUs, 1e-3)),
+    tolerance: 1,
+  },
   'Hardware clock drift': { ...clockFigure(({ clock }) => scaled(clock.driftPpm, 1)), tolerance: 1 },
   'Term of each node': clockFigure(({ term }) => (term === null ? undefined : Number.parseInt(term, 10))),
   'Clock status': {
@@ -133,16 +145,25 @@ const expectations: Readonly<Record<string, Expectation>> = {
   },
   Spread: {
     tolerance: 0.0002,
-    figures: ({ spreadUs }) =>
-      spreadUs === null ? {} : { [spreadUs <= maxInSyncUs ? 'clocks agree' : 'clocks differ']: spreadUs / 1e6 },
+    figures: ({ spreadUs, clockLimits }) =>
+      spreadUs === null
+        ? {}
+        : { [spreadUs <= clockLimits.inSyncUs ? 'clocks agree' : 'clocks differ']: spreadUs / 1e6 },
   },
   'Clock spread over time (logarithmic)': {
     tolerance: 0.0002,
-    figures: ({ spreadUs }) => (spreadUs === null ? {} : { spread: spreadUs / 1e6 }),
+    figures: ({ spreadUs, clockLimits }) => ({
+      ...(spreadUs !== null && { spread: spreadUs / 1e6 }),
+      '2ρT': clockLimits.driftUs / 1e6,
+      'upper limit': clockLimits.inSyncUs / 1e6,
+    }),
   },
   'Role of each member': { figures: rolesOf },
-  'Who led, and who was not running': {
-    figures: (state) => ({ ...rolesOf(state), network: sidesOf(state).length > 0 ? 'partition' : 'no fault' }),
+  Algorithm: {
+    figures(state) {
+      const rate = correctsRate(state) ? ', corrects the rate' : '';
+      return { [`every ${state.clockLimits.periodUs / 1e6} s${rate}`]: algorithmOf(state) };
+    },
   },
   Leader: {
     figures({ nodes }) {
@@ -219,7 +240,7 @@ export function findDisagreements(shown: readonly ShownPanel[], history: readonl
   const recent = statesNear(at);
   if (recent.length === 0) return ['the console has given no state'];
   return shown.flatMap(({ title, figures }) => {
-    const expectation = title.startsWith('Invariants') ? verdictsOf(Object.keys(figures)) : expectations[title];
+    const expectation = expectationsOfRows[title]?.(Object.keys(figures)) ?? expectations[title];
     if (expectation === undefined) return [];
     const { period, tolerance = 0 } = expectation;
     const expected = recent.flatMap((state) =>
@@ -246,3 +267,22 @@ const verdictsOf = (rules: readonly string[]): Expectation => ({
         ]),
     ),
 });
+
+/** A follower has a row only if it led or was down earlier. */
+const timelineOf = (rows: readonly string[]): Expectation => ({
+  figures: (state) => ({
+    algorithm: `${algorithmOf(state)}${correctsRate(state) ? ' with rate correction' : ''}`,
+    ...byNode(clockNodes(state), (node) => {
+      if (!node.up) return node.state;
+      if (node.leader === node.name) return 'leader';
+      return rows.includes(node.name) ? 'follower' : undefined;
+    }),
+    network: sidesOf(state).length > 0 ? 'partition' : 'no fault',
+  }),
+});
+
+/** What a panel must show, by its title, given the names of its rows. */
+const expectationsOfRows: Readonly<Record<string, (rows: readonly string[]) => Expectation>> = {
+  Invariants: verdictsOf,
+  'Which algorithm ran, who led, and who was not running': timelineOf,
+};

@@ -43,7 +43,8 @@ const selectorsIn = (expr: string) =>
 export const metricsIn = (expr: string): readonly string[] =>
   selectorsIn(expr).flatMap(({ name }) => {
     const rule = recording.find(({ record }) => record === name);
-    return rule === undefined ? [find(name)[0]] : metricsIn(rule.expr);
+    // A rule may read its own last value.
+    return rule === undefined ? [find(name)[0]] : metricsIn(rule.expr.replaceAll(name, ''));
   });
 
 /** The length of the dashboards' time range. */

@@ -5,7 +5,7 @@ import { electionDefaults } from '../../../../shared/algorithms/elections/config
 import { RunChecker } from '../../../../shared/checkers/run-checker.ts';
 import { ppm } from '../../../../shared/core/time.ts';
 import { Monitor } from '../../../../shared/monitor/monitor.ts';
-import { shownClockStates } from '../../../../shared/runtime/metrics/metrics.ts';
+import { clockCorrections, shownClockStates } from '../../../../shared/runtime/metrics/metrics.ts';
 import { cluster, startNodes } from '../../../helpers/unit/fake-nodes.ts';
 
 function setUp() {
@@ -63,6 +63,25 @@ describe('the console exports', () => {
       .map((node) => ({ ...node, leader: node.name }));
     vi.spyOn(monitor, 'snapshot', 'get').mockReturnValue({ ...snapshot, state: { ...snapshot.state, nodes } });
     expect([await offsetOf('mit'), await offsetOf('master')]).toEqual([0.15, -0.15]);
+  });
+
+  it('the running limits, and what the clock algorithm corrects', async () => {
+    const { monitor, value } = setUp();
+    startNodes(monitor, {});
+    const snapshot = monitor.tick(100_000);
+    const clockLimits = { ...snapshot.state.clockLimits, periodUs: 5e6, driftUs: 100_000, inSyncUs: 200_000 };
+    const correctionUnder = async (change) => {
+      const state = { ...snapshot.state, clockLimits, setup: change && { clock: 'berkeley', ...change } };
+      vi.spyOn(monitor, 'snapshot', 'get').mockReturnValue({ ...snapshot, state });
+      return clockCorrections[Number(await value('lockstep_console_clock_correction{algorithm="berkeley"}'))];
+    };
+    expect(await correctionUnder(null)).toBeUndefined();
+    expect(await correctionUnder({ discipline: 'offset' })).toBe('time');
+    expect(await correctionUnder({ discipline: 'kalman' })).toBe('rate');
+    expect(await correctionUnder({ discipline: 'strip', sync: 'off' })).toBe('none');
+    expect(await value('lockstep_clock_period_seconds')).toBe('5');
+    expect(await value('lockstep_clock_drift_per_period_seconds')).toBe('0.1');
+    expect(await value('lockstep_clock_in_sync_limit_seconds')).toBe('0.2');
   });
 
   it('a violation while it lasts, also one that is inconclusive', async () => {
