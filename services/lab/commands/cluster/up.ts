@@ -39,7 +39,7 @@ Examples:
   npm start
   npx lockstep up --nodes 3 --clock cristian
   npx lockstep up --nodes 8 --election ring
-  npx lockstep up --nodes 10 --set ELECTION_BEGINS=manual
+  npx lockstep up --nodes 10 --mutex off --set ELECTION_BEGINS=manual
   npx lockstep up --mutex ricart-agrawala
   npx lockstep up --election program --program "python3 bully.py"
   npx lockstep up --set LINK_LOSS=0.1 --set HEARTBEAT_MS=500

@@ -32,7 +32,7 @@ export function ManualElection({ state }: { readonly state: StateView }) {
       sentence={state.setup && describeRule(state.setup.election, state.setup.mode)}
     >
       <p class="waiting">
-        {absences.length === 0 && <strong>Kill the leader, and then start the election here.</strong>}
+        {absences.length === 0 && <strong>First, kill the leader.</strong>}
         {absences.length > 0 && initiator !== undefined && (
           <CommandButton commands={[electCommand(initiator.name)]}>
             {`Start the election from process ${initiator.id} (${initiator.name})`}
