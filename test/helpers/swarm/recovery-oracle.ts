@@ -181,6 +181,7 @@ function limitOf(scenario: Scenario): number {
     listen + coordinatorWithin + lease + 8 * n * answerWithin,
     mutex.lease + n * (mutex.workload.longest + mutex.idlePause),
     ...[cristian, berkeley].map(({ settle, period }) => settle + 2 * period),
+    ...scenario.timeline.map((entry) => (entry.verb === 'switch' ? 2 * (entry.choice.period ?? 0) : 0)),
     10 * n * slowestDelayOf(scenario),
   ];
   return 60 * second + 4 * waits.reduce((sum, wait) => sum + Math.max(0, wait), 0);
@@ -190,11 +191,13 @@ function limitOf(scenario: Scenario): number {
 function goalsOf(scenario: Scenario) {
   const config = configOf(scenario, 'member');
   const memberCount = scenario.nodes.filter(({ role }) => role === 'member').length;
-  const period = Math.max(config.cristian.period, config.berkeley.period);
+  const configuredPeriod = Math.max(config.cristian.period, config.berkeley.period);
   const delay = slowestDelayOf(scenario);
 
   function findApartClock(group: readonly NodeView[], leader: NodeView, at: TrueTime): string | undefined {
     const reference = leader.clock;
+    if (leader.switched?.sync === 'off') return undefined;
+    const period = leader.switched?.period ?? configuredPeriod;
     if (reference === undefined || group.some(({ clockFaults }) => clockFaults.size > 0)) return undefined;
     // A correction counts as made if it is being slewed at a useful rate.
     const target = (clock: EventOf<'clock.line'>): number => {
@@ -207,7 +210,9 @@ function goalsOf(scenario: Scenario) {
         Math.abs(errorAt(clock, at) - errorAt(reference, at)),
         Math.abs(target(clock) - target(reference)),
       );
-      const driftPpm = Math.abs(clock.driftPpm - reference.driftPpm) + 1_000;
+      // With large drifts, the mean that the leader follows can be 2 rho from its own clock.
+      const groupPpm = config.drifts === 'large' ? 2 * config.berkeley.rho : 1_000;
+      const driftPpm = Math.abs(clock.driftPpm - reference.driftPpm) + groupPpm;
       if (apart > 5_000 + 2 * delay + (driftPpm * period) / 1e6)
         return `the clock of ${name} is ${Math.round(apart / 1_000)} ms from that of ${leader.name}`;
     }
@@ -222,7 +227,9 @@ function goalsOf(scenario: Scenario) {
     const list = (describe: (node: NodeView) => unknown): string =>
       members.map((node) => `${node.name}: ${describe(node)}`).join(', ');
     const setupOf = ({ switched: s }: NodeView): string =>
-      s === undefined ? 'as configured' : [s.number, s.election, s.mode, s.clock, s.discipline, s.mutex].join(' ');
+      s === undefined
+        ? 'as configured'
+        : [s.number, s.election, s.mode, s.clock, s.discipline, s.mutex, s.period, s.sync].join(' ');
     const termOf = ({ follows }: NodeView): string => (follows ? `${follows.leader}, ${follows.term.number}` : 'none');
     if (new Set(members.map(setupOf)).size > 1) return miss('algorithms', `the algorithms differ (${list(setupOf)})`);
 

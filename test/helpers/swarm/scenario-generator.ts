@@ -500,6 +500,30 @@ function drawLiveSettings(dice: Dice, file: Fields, { names }: Cluster): Fields 
   );
 }
 
+/** Gives a sixth of the files the large drifts of a live cluster, and switches how some synchronise their clocks. */
+function drawClockSettings(dice: Dice, file: Fields, lastMs: number): Fields {
+  const { nodes, timeline } = file;
+  if (!Array.isArray(timeline) || typeof nodes !== 'object' || nodes === null) return file;
+  const [from, to] = [dice.integer(0, lastMs), dice.integer(0, lastMs)].sort((a, b) => a - b);
+  const switches = [
+    ...(dice.chance(0.08) ? [`${from}ms switch --period ${dice.pick(['1s', '2s', '10s'])}`] : []),
+    ...(dice.chance(0.08) ? [`${from}ms switch --sync off`, `${to}ms switch --sync on`] : []),
+    ...(dice.chance(0.08) ? [`${to}ms switch --rate-correction ${dice.pick(['on', 'off'])}`] : []),
+  ];
+  const switched = { ...file, timeline: [...timeline, ...switches] };
+  if (!dice.chance(1 / 6))
+    return dice.chance(0.02) ? (withField(switched, ['tuning', 'drifts'], 'real') as Fields) : switched;
+  const drifting = (node: unknown): unknown =>
+    typeof node === 'object' ? { ...node, drift: `${dice.integer(-9_000, 9_000)}ppm` } : node;
+  const large = {
+    ...(withField(switched, ['tuning', 'drifts'], 'large') as Fields),
+    nodes: Array.isArray(nodes)
+      ? nodes.map(drifting)
+      : Object.fromEntries(Object.entries(nodes).map(([name, node]) => [name, drifting(node)])),
+  };
+  return dice.chance(0.2) ? (withField(large, ['tuning', 'berkeley', 'repeatAbove'], '10ms') as Fields) : large;
+}
+
 /** The stays in the critical section, and the delays of the links, that the chapters suggest. */
 export const chapterHolds = ['800ms', '2s', '5s', '1s:5s'];
 export const chapterDelays = ['10ms', '100ms', 'uniform:50ms:300ms', '500ms', '1s'];
@@ -565,7 +589,7 @@ export function randomScenarioFile(seed: number, { mayBeRefused = false } = {}):
     .concat(switches.toSorted(([a], [b]) => a - b).map(([at, command]) => `${Math.round(at)}ms ${command}`))
     .concat(drawDuplication(seed, lastMs));
   const fields = {
-    lockstep: dice.value([version], [`${version}`], [6]),
+    lockstep: dice.value([version], [`${version}`], [8]),
     name: dice.value([`seed-${seed}`], ['X', 7, 'a'.repeat(64)], ['a'.repeat(65)]),
     ...dice.some(0.2, { title: dice.value(['A title'], ['', 't'.repeat(256)], ['t'.repeat(257)]) }),
     ...dice.some(0.9, { seed: dice.value([seed], [0, 2 ** 32 - 1], [2 ** 32]) }),
@@ -592,7 +616,7 @@ export function randomScenarioFile(seed: number, { mayBeRefused = false } = {}):
   };
   const slowed = slow.reduce<Fields>(
     (all, { path, ms }) => withField(all, path.split('.'), `${ms}ms`) as Fields,
-    drawChapterSettings(chapters, fields, cluster),
+    drawClockSettings(new Dice(seed, false, 'clock settings'), drawChapterSettings(chapters, fields, cluster), lastMs),
   );
   const value =
     election === undefined ? slowed : drawLiveSettings(new Dice(seed, false, 'live settings'), slowed, cluster);
