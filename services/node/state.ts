@@ -19,8 +19,8 @@ import { createOscillator, wander } from '../../shared/algorithms/clocks/oscilla
 import { type Incarnation, incarnation, type PersistentState } from '../../shared/core/protocol.ts';
 import { stream } from '../../shared/core/random.ts';
 import { none, type Ppm, ppm, type TrueTime } from '../../shared/core/time.ts';
-import { maxFrequencyOf } from '../../shared/runtime/clock-settings.ts';
 import { VirtualClock } from '../../shared/runtime/driver/virtual-clock.ts';
+import { maxFrequencyOf } from '../../shared/runtime/node/clock-settings.ts';
 import type { OscillatorConfig } from '../common/config/node-config.ts';
 import { describeFileError, isDiskFull } from '../common/files.ts';
 import { isRefusal, renamePath, retryWhileHeld } from '../common/held-files.ts';

@@ -24,6 +24,9 @@ export const defaultPolicy: CorrectionPolicy = {
   stepsWithin: 3,
 };
 
+/** The maximum slew rate, far below the rate at which a clock would run backwards. */
+export const maxSlewRate = ppm(100_000);
+
 /** After the first few corrections, a correction that is larger than this is refused. */
 export const panicLimit = seconds(1000);
 /** The limit for the first few corrections. Clocks in Lockstep start at most two hours apart. */

@@ -35,7 +35,7 @@ interface RunningNode extends NodeFacts {
 export interface ClusterClocks {
   readonly leader: string | null;
   readonly setup: { readonly clock: string; readonly sync?: 'on' | 'off' } | null;
-  readonly clockLimits: Pick<ClockLimits, 'inSyncUs' | 'periodUs' | 'slewPpm'>;
+  readonly clockLimits: Pick<ClockLimits, 'inSyncUs' | 'slewPpm'>;
   readonly nodes: readonly NodeFacts[];
 }
 
@@ -115,7 +115,7 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   const running = listRunning(cluster);
   const leader = running.find(({ name }) => name === cluster.leader);
   const isBerkeley = cluster.setup?.clock === 'berkeley';
-  const { inSyncUs, periodUs, slewPpm } = cluster.clockLimits;
+  const { inSyncUs, slewPpm } = cluster.clockLimits;
   const spreadUs = spreadOf(running.map(errorOf));
   const stuck = (obstacle: Obstacle): Agreement => ({ kind: 'stuck', spreadUs, ...obstacle });
 
@@ -160,8 +160,9 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
     return errorOf(node) + Math.max(-reachUs, Math.min(reachUs, node.clock.slew?.pendingUs ?? 0));
   };
   const laterUs = spreadOf(running.map(errorLaterOf));
-  // Each correction also undoes the drift since the one before.
-  const driftUs = (spreadOf(running.map(({ clock }) => clock.driftPpm)) * Math.min(horizonUs, periodUs)) / 1e6;
+  const slewTimeOf = (node: RunningNode): number => Math.abs(node.clock.slew?.pendingUs ?? 0) / rateOf(node);
+  const slewingUs = Math.min(horizonUs, Math.max(...running.map(slewTimeOf)));
+  const driftUs = (spreadOf(running.map(({ clock }) => clock.driftPpm)) * slewingUs) / 1e6;
   // A clock that slews towards a wrong time will be sent back.
   const haveOneTarget = spreadOf(running.map(targetOf)) <= Math.max(inSyncUs, spreadUs / 2);
   if (haveOneTarget && laterUs + driftUs + marginUs < spreadUs) {

@@ -1,6 +1,7 @@
 /** How far apart correct clocks can be, for the assumed drift and the running period. Times are in microseconds. */
-import type { CorrectionPolicy } from '../core/correction-policy.ts';
-import { type Duration, longest, maxDriftOver, milliseconds, type Ppm, ppm } from '../core/time.ts';
+import type { ClockSettings } from '../algorithms/clocks/index.ts';
+import { type Duration, longest, milliseconds } from '../core/time.ts';
+import { driftPerPeriod } from './node/clock-settings.ts';
 import { type ClockAlgorithmName, settingsOf } from './node/setup.ts';
 import type { NodeConfig, State } from './node/types.ts';
 
@@ -22,22 +23,16 @@ export interface ClockLimits {
   readonly slewPpm: number;
 }
 
-interface Timing {
-  readonly rho: Ppm;
-  readonly period: Duration;
-}
+type Timing = Pick<ClockSettings['berkeley'], 'rho' | 'period' | 'policy'>;
 
 export interface LimitSettings {
   readonly drifts?: 'large' | undefined;
-  readonly cristian: Timing & { readonly policy: CorrectionPolicy };
-  readonly berkeley: Timing & { readonly policy: CorrectionPolicy };
+  readonly cristian: Timing;
+  readonly berkeley: Timing;
 }
 
 /** The limit for clocks that hardly drift in a period. It allows for the error of their readings. */
 export const minInSyncUs = milliseconds(10);
-
-/** 2 rho T */
-export const driftPerPeriod = ({ rho, period }: Timing): Duration => maxDriftOver(period, ppm(2 * rho));
 
 /**
  * A device reads the leader at its own time, when the leader may be 2 rho T from a member, and then drifts for a period

@@ -9,9 +9,9 @@ import { type ElectionConfig, type ElectionSettings, electionDefaults } from '..
 import { detectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
 import { type MutexConfig, mutexDefaults } from '../algorithms/locks/config.ts';
 import { type Duration, longest, microseconds, seconds, sum } from '../core/time.ts';
-import { clockSettingsOf, goodRoundTrip, leaseDriftOf, type Tuning } from './clock-settings.ts';
 import { type Delay, jitterOf, maxDelayOf, p90DelayOf, slowestOf } from './faults/delay.ts';
 import type { LinkFault } from './faults/types.ts';
+import { clockSettingsOf, goodRoundTrip, leaseDriftOf, type Tuning } from './node/clock-settings.ts';
 import type { ClockAlgorithmName, NodeConfig, Role } from './node/node.ts';
 
 export type { Tuning };

@@ -277,12 +277,15 @@ describe('one cluster', () => {
 
   test('starts with fast and slow clocks about a second apart, within the assumed limits', () => {
     const offsets = nodes.map(([, { environment }]) => Number(environment?.OFFSET_MS));
-    const drifts = nodes.map(([, { environment }]) => Number(environment?.DRIFT_PPM));
+    const drifts = nodes.map(([, { environment }]) => variables.DRIFT_PPM.type.parse(environment?.DRIFT_PPM));
     expect(Math.max(...offsets.map(Math.abs))).toBeLessThanOrEqual(500);
-    expect(Math.max(...drifts.map(Math.abs))).toBeLessThanOrEqual(100);
     expect(Math.max(...offsets) - Math.min(...offsets)).toBeGreaterThanOrEqual(900);
-    expect(Math.min(...drifts)).toBeLessThan(0);
-    expect(Math.max(...drifts)).toBeGreaterThan(0);
+    for (const [size, limitPpm] of Object.entries({ real: 100, large: 9_000 })) {
+      const ppms = drifts.map((drift) => drift[size]);
+      expect(Math.max(...ppms.map(Math.abs))).toBeLessThanOrEqual(limitPpm);
+      expect(Math.min(...ppms)).toBeLessThan(0);
+      expect(Math.max(...ppms)).toBeGreaterThan(0);
+    }
   });
 
   test('gives each node its own state volume, and lets only one service write the key', () => {

@@ -28,7 +28,12 @@ test('the cluster is the default one, with a pod for each node', () => {
     nodes.map(({ id, name, role }, pod) => ({ id, name, role, host: `node-${pod}.nodes` })),
   );
   expect(read('kubernetes/base/nodes')).toBe(
-    nodes.map(({ id, name, offsetMs, driftPpm }) => `${id} ${name} ${offsetMs} ${driftPpm}\n`).join(''),
+    nodes
+      .map(
+        ({ id, name, offsetMs, driftPpm }) =>
+          `${id} ${name} ${offsetMs} large:${driftPpm.large},real:${driftPpm.real}\n`,
+      )
+      .join(''),
   );
   expect(workload('node').spec.replicas).toBe(nodes.length);
 });

@@ -17,9 +17,10 @@ export function parseCommandLine<V extends ClusterCommand['verb']>(
   command: Command,
   parse = parseFaultCommand,
 ): ClusterCommand & { readonly verb: V } {
-  const options = optionsOf(command.name())
-    .filter((name) => command.getOptionValueSource(name) === 'cli')
-    .map((name) => `--${name}=${command.getOptionValue(name)}`);
+  const known = optionsOf(command.name());
+  const options = command.options
+    .filter((option) => known.includes(option.name()) && command.getOptionValueSource(option.attributeName()) === 'cli')
+    .map((option) => `--${option.name()}=${command.getOptionValue(option.attributeName())}`);
   const nodes = [...command.args, command.getOptionValue('from') ?? []]
     .flat()
     .map((name) => ({ id: Number.NaN, name }));

@@ -6,7 +6,7 @@ import { describeDuration } from '../../../shared/core/text/duration.ts';
 import { describeSplitBrain } from '../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks, keyOfObstacle } from '../../../shared/runtime/clock-agreement.ts';
-import { describeInFull } from '../../../shared/runtime/sentences/clock-agreement.ts';
+import { describeInFull, stoppedTitle } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { areSynchronised, shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
 
 /** If there is no earlier state, the leader and every verdict other than `holds` count as changes. */
@@ -83,6 +83,7 @@ function violationChanges(before: StateView | undefined, after: StateView): read
 
 /** Reports clocks that have become stuck, and the spread when all have become synchronised. Before that, it means little. */
 function synchronisationChange(before: StateView | undefined, after: StateView): readonly string[] {
+  if (after.setup?.sync === 'off') return before?.setup?.sync === 'off' ? [] : [stoppedTitle.toLowerCase()];
   const was = before && judgeClocks(before);
   const is = judgeClocks(after);
   if (is.kind === 'stuck')

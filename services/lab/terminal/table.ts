@@ -12,7 +12,7 @@ import { describeSplitBrain, describeWinners, findRivals, leadersOf } from '../.
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { explainWaits } from '../../../shared/monitor/frames/waits.ts';
 import { judgeClocks } from '../../../shared/runtime/clock-agreement.ts';
-import { describeInFull } from '../../../shared/runtime/sentences/clock-agreement.ts';
+import { describeInFull, stoppedTitle } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
 import { type Layout, type Paint, type Style, wrapLine } from './text.ts';
 import { formatProblems, styleOfVerdict, summariseHeld } from './verdicts.ts';
@@ -81,6 +81,7 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   const recent = [...explainLeaders(state), ...describeRecent(state), ...criticalSectionLine(state)].flatMap(wrap);
   const agreement = judgeClocks(state);
   const held = [
+    state.setup?.sync === 'off' ? `${stoppedTitle}. To resume it: switch --sync on` : '',
     'node' in agreement ? describeInFull(agreement, undefined, state.spreadUs) : '',
     [describeHeld(state), describeCheckDelay(state), hint].filter(Boolean).join(' '),
   ]

@@ -9,7 +9,7 @@
  * A frequency correction compensates for the drift of the raw clock. It changes the target and the applied correction
  * by the same amount.
  */
-import { defaultPolicy } from '../../core/correction-policy.ts';
+import { defaultPolicy, maxSlewRate } from '../../core/correction-policy.ts';
 import type { Adjustment } from '../../core/protocol.ts';
 import {
   type ClockTime,
@@ -37,9 +37,6 @@ export interface CorrectionState {
   /** The frequency correction: how much faster than the raw clock this clock runs when there is no slew. */
   readonly frequency: Ppm;
 }
-
-/** The maximum slew rate, far below the rate at which a clock would run backwards. */
-export const maxSlewRate = ppm(100_000);
 
 export const noCorrection: CorrectionState = {
   base: none,

@@ -16,10 +16,10 @@
  * | at other times, under Cristian                  | 0, because only the followers correct their clocks         |
  */
 
-import type { CorrectionPolicy } from '../../core/correction-policy.ts';
+import { type CorrectionPolicy, rateScaleOf } from '../../core/correction-policy.ts';
 import type { Adjustment, Reading } from '../../core/protocol.ts';
 import { type Duration, driftOver, magnitude, none, type Ppm, ppm, sum } from '../../core/time.ts';
-import type { SyncState } from './sync-state.ts';
+import type { ErrorBound, SyncState } from './sync-state.ts';
 
 interface Settings {
   readonly policy: CorrectionPolicy;
@@ -73,4 +73,16 @@ export function limitLeaderSlew(
   if (planned.how === 'step') return { adjustment: planned, limit: ppm(Math.max(now.slewing, reserve)) };
   const rate = rateFor(sum(planned.by, now.pending), 1);
   return { adjustment: { ...planned, rate: ppm(rate - Math.abs(frequency)) }, limit: ppm(Math.max(rate, reserve)) };
+}
+
+/**
+ * With large drifts a leader slews in every round, and has finished long before the next one. So a follower's estimate
+ * assumes that such a slew is over, and its error bound covers the slew instead.
+ */
+export function assumeSlewOver({ policy, period }: Settings, bound: ErrorBound): ErrorBound {
+  const size = magnitude(bound.leaderPending);
+  const isOrdinary = rateScaleOf(policy) > 1 && size <= driftOver(period, policy.leader);
+  if (!isOrdinary) return bound;
+  const steady = bound.steady && { ...bound.steady, error: sum(bound.steady.error, size) };
+  return { ...bound, leaderPending: none, error: sum(bound.error, size), steady };
 }

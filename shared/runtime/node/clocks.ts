@@ -7,7 +7,7 @@ import { marzullo, defaults as marzulloDefaults } from '../../algorithms/clocks/
 import type { ProgramClock } from '../../algorithms/clocks/program.ts';
 import { missingProgram } from '../../core/program.ts';
 import type { Effect, Input, Member, Protocol, Reading } from '../../core/protocol.ts';
-import { withPeriod } from '../clock-settings.ts';
+import { withPeriod } from './clock-settings.ts';
 import { isSameSyncMethod, isStopped, type SyncMethod } from './setup.ts';
 import type { Clock, Node } from './types.ts';
 

@@ -12,7 +12,7 @@ import { type Detector, failureDetector } from '../../algorithms/failure-detecto
 import { mutexDefaults } from '../../algorithms/locks/config.ts';
 import { type MutexProtocol, type MutexTypes, mutex } from '../../algorithms/locks/mutex-protocol.ts';
 import { type Input, type Reading, type Signal, unchanged } from '../../core/protocol.ts';
-import { leaseDriftOf } from '../clock-settings.ts';
+import { leaseDriftOf } from './clock-settings.ts';
 import { clocksByMethod } from './clocks.ts';
 import { andThen, ignoreInput, type NodeStep, relayEvents } from './composition.ts';
 import type { Choice, Setup } from './setup.ts';

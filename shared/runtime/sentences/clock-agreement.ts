@@ -3,6 +3,8 @@ import { amount, type Clause, clause, joinClauses, nodeName } from '../../core/t
 import { describeDuration } from '../../core/text/duration.ts';
 import type { Agreement, Distance, Obstacle } from '../clock-agreement.ts';
 
+export const stoppedTitle = 'Synchronisation is stopped';
+
 /** The answer as a title, without a full stop. */
 export function describeAgreement(agreement: Agreement, format: (us: number) => string = describeDuration): string {
   const spread = format(agreement.spreadUs);
@@ -16,7 +18,7 @@ export function describeAgreement(agreement: Agreement, format: (us: number) => 
     case 'apart':
       return `The clocks are ${spread} apart`;
     case 'stopped':
-      return `Synchronisation is stopped: the clocks are ${spread} apart`;
+      return `${stoppedTitle}: the clocks are ${spread} apart`;
     case 'stuck':
       if (agreement.reason === 'alone') return 'No clock is being corrected';
       return agreement.reason === 'jumping'

@@ -2,10 +2,10 @@
 
 import type { NodeId, Protocol } from '../../core/protocol.ts';
 import { type Duration, later, none, type TrueTime } from '../../core/time.ts';
-import { maxFrequencyOf } from '../../runtime/clock-settings.ts';
 import { type Expiry, withExpiries } from '../../runtime/faults/intervals.ts';
 import { isLinkFault, mapFaultNodes, rulesOfFault } from '../../runtime/faults/types.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
+import { maxFrequencyOf } from '../../runtime/node/clock-settings.ts';
 import { type Node, type NodeConfig, node } from '../../runtime/node/node.ts';
 import { workloadOf } from '../../runtime/program/member.ts';
 import { programLimits } from '../../runtime/program/protocol.ts';

@@ -9,7 +9,6 @@
 import type { ClockSettings } from '../../algorithms/clocks/index.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, later, type TrueTime } from '../../core/time.ts';
-import { clockSettingsOf } from '../../runtime/clock-settings.ts';
 import { MessageCounter } from '../../runtime/driver/counts.ts';
 import type { Envelope, Sender } from '../../runtime/driver/ports.ts';
 import { TaskQueue } from '../../runtime/driver/task-queue.ts';
@@ -18,6 +17,7 @@ import type { LinkRule } from '../../runtime/faults/link-rules.ts';
 import { Links, type OutcomeOverride } from '../../runtime/faults/links.ts';
 import type { LinkFault } from '../../runtime/faults/types.ts';
 import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
+import { clockSettingsOf } from '../../runtime/node/clock-settings.ts';
 import { Process, type ProcessEnvironment, type ProcessSpec } from './process.ts';
 import { type PlannedWork, WorkLimit } from './work-limit.ts';
 

@@ -62,7 +62,7 @@ export function createSimulatedConsole({ members, ...overrides }: ClusterOverrid
     ...node,
     id: nodeId(node.id),
     offset: milliseconds(node.offsetMs),
-    drift: ppm(node.driftPpm),
+    drift: ppm(node.driftPpm.real),
   }));
   const scenario: Scenario = {
     name: 'simulated',

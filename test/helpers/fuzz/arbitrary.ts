@@ -47,10 +47,9 @@ export function arbitrary(schema: z.core.$ZodType, context?: SenderContext): fc.
   if (schema instanceof z.ZodArray) return fc.array(of(schema.element), { maxLength: 64 });
   if (schema instanceof z.ZodObject) {
     const fields = Object.entries<z.core.$ZodType>(schema.shape);
-    const requiredKeys = fields.flatMap(([name, part]) => (part instanceof z.ZodOptional ? [] : [name]));
-    const values = fields.map(
-      ([name, part]) => [name, of(part instanceof z.ZodOptional ? part.unwrap() : part)] as const,
-    );
+    const isOptional = (part) => part instanceof z.ZodOptional || part instanceof z.ZodExactOptional;
+    const requiredKeys = fields.flatMap(([name, part]) => (isOptional(part) ? [] : [name]));
+    const values = fields.map(([name, part]) => [name, of(isOptional(part) ? part.unwrap() : part)] as const);
     const any = fc.record(Object.fromEntries(values), { requiredKeys, noNullPrototype: true });
     return schema.def.checks === undefined ? any : any.filter((value) => schema.safeParse(value).success);
   }

@@ -50,5 +50,5 @@ export const nodesOf = (members) =>
     name,
     role,
     offset: 1_000 * offsetMs,
-    drift: driftPpm,
+    drift: driftPpm.large,
   }));

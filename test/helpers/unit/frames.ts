@@ -10,6 +10,7 @@ import type {
   StateView,
 } from '../../../shared/monitor/frames/live-frames.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
+import { realLimits } from './clock-limits.ts';
 
 const synchronised: ClockView = {
   errorUs: 1_000,
@@ -47,6 +48,7 @@ export const stateView = (rest: Partial<StateView> = {}): StateView => ({
   nodes: [nodeView('kmc'), nodeView('mit')],
   spreadUs: 240,
   setup: null,
+  clockLimits: realLimits,
   verdicts: [],
   messages: {},
   elections: { last: null },

@@ -9,8 +9,8 @@ import { createPersist, keepPersistingFrequency, restoreOrExit } from '../../../
 import { restoreState } from '../../../services/node/state.ts';
 import { acceptLeader, initialLeadership } from '../../../shared/algorithms/failure-detector/leadership.ts';
 import { ledger } from '../../../shared/algorithms/ledger/ledger.ts';
-import { clockSettingsOf } from '../../../shared/runtime/clock-settings.ts';
 import { Driver } from '../../../shared/runtime/driver/driver.ts';
+import { clockSettingsOf } from '../../../shared/runtime/node/clock-settings.ts';
 import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
 
 const start = {
@@ -110,7 +110,7 @@ it('says once that the disk is slow, and not after one slow write', () => {
 it.each(['member', 'ledger'])('a %s logs its seed, and what it has lost with a damaged file', (role) => {
   const stateDir = controlDisk().folder;
   const log = { info: vi.fn(), warn: vi.fn() };
-  const restore = () => restoreOrExit({ ...start, self: { role }, node: {}, stateDir }, log, vi.fn());
+  const restore = () => restoreOrExit({ ...start, self: { role }, node: start.clocks, stateDir }, log, vi.fn());
   const { incarnation } = restore();
   expect(log.info).toHaveBeenCalledWith({ seed: 1, incarnation }, expect.stringContaining('no saved state'));
   writeFileSync(join(stateDir, 'node.json'), 'damaged');

@@ -11,7 +11,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type RestoredState, restoreState, type StartContext, StateError } from '../../../services/node/state.ts';
 import { incarnation, nodeId } from '../../../shared/core/protocol.ts';
 import { type MonoTime, microseconds, ppm, type TrueTime } from '../../../shared/core/time.ts';
-import { clockSettingsOf } from '../../../shared/runtime/clock-settings.ts';
+import { clockSettingsOf } from '../../../shared/runtime/node/clock-settings.ts';
 import { readReleased, releasedFiles } from '../../helpers/released-files.ts';
 
 let folder: string;
@@ -254,4 +254,17 @@ describe("the value that a user's program stores", () => {
     restoreState(folder, start);
     expect(restoreState(folder, start).stored).toEqual({ term: null, program });
   });
+});
+
+it('starts a clock with a large drift at its offset again, and stores no rate correction that it could not read', async () => {
+  const large = {
+    ...start,
+    clocks: clockSettingsOf({ drifts: 'large' }),
+    oscillator: { offset: 700, drift: 9_000, wander: 0 },
+  };
+  await restoreState(folder, large).persistFrequency(ppm(-9_000));
+  const hourLater = start.now + 3_600e6;
+  const again = restoreState(folder, { ...large, now: hourLater });
+  expect(again.unreadable).toBeUndefined();
+  expect(raw(again, hourLater) - hourLater).toBe(700);
 });

@@ -86,7 +86,7 @@ function createCluster(seed, members, lock = {}) {
     name,
     role,
     offset: 1_000 * offsetMs,
-    drift: driftPpm,
+    drift: driftPpm.large,
   }));
   const cluster = new WatchedCluster(seed, { nodes, mutex: { ...homeScenario.mutex, ...lock } });
   cluster.defersLinkFaults = true;

@@ -1,11 +1,13 @@
 import { expect, it } from 'vitest';
 import { judgeClocks } from '../../../shared/runtime/clock-agreement.ts';
+import { largeLimits, realLimits } from '../../helpers/unit/clock-limits.ts';
 
 /** The members a, b and c, of which c leads, and the device d. A clock is exact unless `clocks` says otherwise. */
 const judge = (clocks, clock = 'berkeley') =>
   judgeClocks({
     leader: 'c',
     setup: { clock },
+    clockLimits: realLimits,
     nodes: ['a', 'b', 'c', 'd', 'ledger'].map((name) => ({
       name,
       role: { d: 'device', ledger: 'ledger' }[name] ?? 'member',
@@ -68,3 +70,15 @@ it('gives no distance to a time that all clocks are still slewing to', () => {
 
 it('names a leader that is far off, and not the device that slews towards it', () =>
   expect(judge({ c: slewing(-18e6), d: slewing(-1e6, -17e6) })).toMatchObject({ node: 'c', distanceUs: 18e6 }));
+
+it.each([
+  [200_000, undefined, 'agree'],
+  [200_001, undefined, 'apart'],
+  [200_000, 'off', 'agree'],
+  [200_001, 'off', 'stopped'],
+])('with large drifts, calls clocks that are %i us apart with sync=%s %s', (errorUs, sync, kind) => {
+  const nodes = [0, errorUs].map((us, i) => ({ name: `n${i}`, role: 'member', clock: { errorUs: us, driftPpm: 0 } }));
+  expect(judgeClocks({ leader: 'n0', setup: { clock: 'berkeley', sync }, clockLimits: largeLimits, nodes }).kind).toBe(
+    kind,
+  );
+});

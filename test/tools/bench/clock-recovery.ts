@@ -24,7 +24,7 @@ const { createScenarioSimulator } = await load<typeof Runner>('shared/simulation
 
 const nodes = defaultNodes
   .filter(({ role }) => role !== 'ledger')
-  .map(({ name, role, offsetMs, driftPpm }) => ({ name, role, offset: `${offsetMs}ms`, drift: `${driftPpm}ppm` }));
+  .map(({ name, role, offsetMs, driftPpm }) => ({ name, role, offset: `${offsetMs}ms`, drift: `${driftPpm.real}ppm` }));
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
 const samplesPerSecond = 10;
 const togetherUs = 5_000;

@@ -155,7 +155,7 @@ function adjustClock(config: ConfigWithMethod, before: State, reading: CurrentRe
   const adjustment = planCorrection(state.sync, by, config.policy);
   if (adjustment === undefined)
     return afterRefusal(by, withdrawBound(state, 'panic', leader, { why: beyondPanicLimit }));
-  const next = recordReading(state, conclusion);
+  const next = recordReading(config, state, conclusion);
   return {
     state: next,
     effects: [

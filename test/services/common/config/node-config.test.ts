@@ -61,6 +61,23 @@ describe('a valid configuration', () => {
     expect(seed).toBeGreaterThanOrEqual(0);
   });
 
+  it.each([
+    ['large', 'large:8000,real:80', 8_000],
+    ['real', 'large:8000,real:80', 80],
+    ['', 'Large:8000, real:80', 80],
+    ['large', '150', 150],
+  ])('with DRIFTS=%s, reads DRIFT_PPM=%s as %i ppm', (DRIFTS, DRIFT_PPM, drift) =>
+    expect(config({ DRIFTS, DRIFT_PPM }).oscillator.drift).toBe(drift),
+  );
+
+  it('derives the limits of large drifts from the assumed drift and the period', () => {
+    const { node } = config({ DRIFTS: 'large', RHO_PPM: '8000', CLOCK_PERIOD_MS: '10000' });
+    const policy = { follower: 80_000, leader: 20_000, frequency: 40_000 };
+    expect(node.berkeley).toMatchObject({ discipline: 'offset', gamma: 180_000, policy });
+    expect(node.cristian).toMatchObject({ discipline: 'offset', period: 10_000_000, policy });
+    expect([node.election.leaseRho, node.mutex.leaseRho]).toEqual([8_000, 8_000]);
+  });
+
   it('uses the given values', () => {
     const given = config({
       NODE_ID: '101',
@@ -213,7 +230,9 @@ describe('an invalid configuration', () => {
     ['NODE_NAME', 'mit', /NODE_NAME=mit is invalid: node 1 is named kmc/],
     ['OFFSET_MS', '3600001', /OFFSET_MS=3600001 .* -3600000 to 3600000/],
     ['OFFSET_MS', '1e3', /OFFSET_MS/],
-    ['DRIFT_PPM', '-501', /DRIFT_PPM=-501 .* -500 to 500/],
+    ['DRIFT_PPM', '-100001', /DRIFT_PPM=-100001 .* -100000 to 100000/],
+    ['DRIFT_PPM', 'large:8000', /such as large:8000,real:80/],
+    ['DRIFTS', 'huge', /large or real/],
     ['WANDER_PPM', '-1', /WANDER_PPM=-1 .* 0 to 100/],
     ['RHO_PPM', 'NaN', /RHO_PPM=NaN/],
     ['CLOCK', 'n\rtp\r', /CLOCK=n\?tp is invalid/],

@@ -28,7 +28,7 @@ it.each([
     `${id}`,
     name,
     `${offsetMs}`,
-    `${driftPpm}`,
+    `large:${driftPpm.large},real:${driftPpm.real}`,
   ]);
   expect(actual).toEqual(
     nodes.map(({ NODE_ID, NODE_NAME, OFFSET_MS, DRIFT_PPM }) => [NODE_ID, NODE_NAME, OFFSET_MS, DRIFT_PPM]),
@@ -60,7 +60,11 @@ it('gives additional members distinct, reproducible clocks within the assumed li
   expect(additional).toEqual(clusterOf(20).filter(({ name }) => name.startsWith('p')));
   expect(new Set(additional.map(({ offsetMs }) => offsetMs)).size).toBeGreaterThan(10);
   for (const { offsetMs, driftPpm } of additional)
-    expect([Math.abs(offsetMs) <= 500, Math.abs(driftPpm) <= 100]).toEqual([true, true]);
+    expect([Math.abs(offsetMs) <= 500, Math.abs(driftPpm.real) <= 100, Math.abs(driftPpm.large) <= 9_000]).toEqual([
+      true,
+      true,
+      true,
+    ]);
 });
 
 it('gives every process the same cluster, and only the requested settings', () => {

@@ -12,6 +12,7 @@ import { wrapLine } from '../../../../services/lab/terminal/text.ts';
 import { formatWindow } from '../../../../services/lab/up/table-layout.ts';
 import { verdictOf } from '../../../../shared/checkers/verdict.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { realLimits } from '../../../helpers/unit/clock-limits.ts';
 
 type Node = StateView['nodes'][number];
 
@@ -64,6 +65,7 @@ const state = (change: Partial<StateView> = {}): StateView => ({
   nodes: [node('kmc'), node('master')],
   spreadUs: 2_500,
   setup: null,
+  clockLimits: realLimits,
   verdicts: [{ rule: 'clock.bound', verdict: 'holds', detail: '9 of 9 readings were within their error bound' }],
   messages: {},
   elections: { last: null },

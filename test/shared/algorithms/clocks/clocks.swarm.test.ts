@@ -87,7 +87,7 @@ describe('a swarm of random clusters', () => {
 describe('the cluster of `npm start`', () => {
   const clocksOf = (of: Role) =>
     clusterOf().flatMap(({ role, offsetMs, driftPpm }) =>
-      role === of ? [{ offset: milliseconds(offsetMs), drift: ppm(driftPpm) }] : [],
+      role === of ? [{ offset: milliseconds(offsetMs), drift: ppm(driftPpm.real) }] : [],
     );
 
   it.each(['berkeley', 'cristian'] as const)('has a spread below 0.3 ms after a minute of %s, in most runs', (rule) => {

@@ -1,7 +1,9 @@
 /** Limits on clock corrections, and the broken assumptions that explain a wrong error bound. */
+
 import { describe, expect, it } from 'vitest';
 import type { ClockFault } from '../../../../shared/algorithms/clocks/oscillator.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
+import { defaultPolicy } from '../../../../shared/core/correction-policy.ts';
 import { type NodeId, nodeId, type Protocol } from '../../../../shared/core/protocol.ts';
 import { type Duration, milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
@@ -55,7 +57,7 @@ describe('a slew faster than time itself', () => {
   const setup: Setup = {
     rule: 'cristian',
     members: ms(900, 0),
-    cristian: { policy: { follower: ppm(50_000), leader: ppm(500), stepAbove: seconds(5), stepsWithin: 3 } },
+    cristian: { policy: { ...defaultPolicy, stepAbove: seconds(5) } },
   };
 
   it('is limited by the clock that applies it', () => {

@@ -4,13 +4,13 @@ import {
   applyAdjustment,
   type CorrectionState,
   carryOverJump,
-  maxSlewRate,
   noCorrection,
   pendingCorrection,
   readDisciplined,
   slewEndsAt,
   slewRate,
 } from '../../../../shared/algorithms/clocks/disciplined.ts';
+import { maxSlewRate } from '../../../../shared/core/correction-policy.ts';
 import type { Adjustment } from '../../../../shared/core/protocol.ts';
 import { type Duration, microseconds, milliseconds, ppm, type RawTime, seconds } from '../../../../shared/core/time.ts';
 

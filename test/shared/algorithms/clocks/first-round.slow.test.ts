@@ -18,7 +18,7 @@ import { parseHistory } from '../../../helpers/released-history.ts';
 
 const members = clusterOf().filter(({ role }) => role === 'member');
 const nodes = Object.fromEntries(
-  members.map(({ name, offsetMs, driftPpm }) => [name, { offset: `${offsetMs}ms`, drift: driftPpm }]),
+  members.map(({ name, offsetMs, driftPpm }) => [name, { offset: `${offsetMs}ms`, drift: driftPpm.real }]),
 );
 const { firstRound } = protocolConfig({}, 'member', []).berkeley;
 

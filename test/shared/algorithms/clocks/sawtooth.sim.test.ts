@@ -116,6 +116,11 @@ it("stays level under Berkeley, and climbs with master's clock under Cristian", 
   expect(Math.abs(climbPpm('cristian') - 5_000)).toBeLessThan(500);
 });
 
+it("lets no follower's estimate keep a slew that the leader has finished", () => {
+  const settled = eventsIn(run({ span: '30s' }), 'clock.line', 10, 30).filter(({ slewing }) => !slewing);
+  expect(new Set(settled.map(({ offsetUs }) => offsetUs))).toEqual(new Set([0]));
+});
+
 it('takes the mean of all after a scramble, and is in sync again within 20 s', () => {
   const result = run({ span: '45s', timeline: ['21s scramble'] });
   expect(eventsIn(result, 'berkeley.round-finished', 21, 45)[0]).toMatchObject({ rule: 'mean', agreeing: 5 });

@@ -3,10 +3,12 @@ import { errorAt, slewAt } from '../../../../shared/runtime/oracle.ts';
 import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../../helpers/sim/scenario-of.ts';
+import { realLimits } from '../../../helpers/unit/clock-limits.ts';
 
 const clusterOf = (clock: string, kmc = {}) => ({
   leader: 'master',
   setup: { clock },
+  clockLimits: realLimits,
   nodes: ['kmc', 'mit', 'master', 'ledger'].map((name) => ({
     name,
     role: name === 'ledger' ? 'ledger' : 'member',

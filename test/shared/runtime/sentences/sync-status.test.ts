@@ -1,6 +1,8 @@
 /** A clock that is tens of milliseconds off is never shown as in sync. */
+
 import { expect, it } from 'vitest';
 import { shownStatusOf } from '../../../../shared/runtime/sentences/sync-status.ts';
+import { realLimits } from '../../../helpers/unit/clock-limits.ts';
 
 const node = (
   name: string,
@@ -31,5 +33,5 @@ it.each([
 ])('under %s, a leader whose members have the offsets %j (slewing: %s) is %s', (clock, offsetsUs, slewing, status) => {
   const leader = node('master', 0, 0, slewing);
   const nodes = [leader, ...offsetsUs.map((us, i) => node(`n${i}`, us))];
-  expect(shownStatusOf(leader, { nodes, setup: { clock } })).toBe(status);
+  expect(shownStatusOf(leader, { nodes, setup: { clock }, clockLimits: realLimits })).toBe(status);
 });

@@ -62,7 +62,7 @@ async function fullMessageOf(kind: (typeof messageKinds)[number]): Promise<{
       typeof value === 'number' &&
       ![id, anyNodeId, senderIncarnation].includes(of as never) &&
       !(path.at(-1) === 'incarnation' && value === start)
-        ? put(m, path, value < 0 ? -1 : 1)
+        ? put(m, path, value < 0 ? -1 : Math.max(1, of.minValue ?? 1))
         : m,
     message,
   );

@@ -28,7 +28,7 @@ const [first, ...rest] = written
 
 describe('a written history', () => {
   it('has one event a line, with the marker and the run record in the first', () => {
-    expect(first).toMatchObject({ format: 'lockstep-history', version: 6, run: { release: '0.2.0' } });
+    expect(first).toMatchObject({ format: 'lockstep-history', version: 7, run: { release: '0.2.0' } });
     expect([first, ...rest]).toMatchObject(run.history);
   });
 
@@ -77,15 +77,15 @@ describe('a written history', () => {
 
 describe('an error names its cause', () => {
   it('for a later version, whatever follows the marker', () =>
-    expect(errorOf('{"format":"lockstep-history","version":7}\nnot JSON')).toBe(
-      'h.jsonl, line 1: this history has format version 7, but this Lockstep reads versions 1 to 6. Update Lockstep to open it.',
+    expect(errorOf('{"format":"lockstep-history","version":8}\nnot JSON')).toBe(
+      'h.jsonl, line 1: this history has format version 8, but this Lockstep reads versions 1 to 7. Update Lockstep to open it.',
     ));
 
   it.each([
     [
       'a version that is not a number',
       [{ ...first, version: '3' }],
-      'the format version of this history is "3"; expected a number from 1 to 6',
+      'the format version of this history is "3"; expected a number from 1 to 7',
     ],
     [
       'another format',

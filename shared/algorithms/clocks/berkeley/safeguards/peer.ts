@@ -1,4 +1,5 @@
 /** A peer's records of a round, and its error bound. */
+
 import type { NodeId, Reading, Step } from '../../../../core/protocol.ts';
 import {
   type ClockTime,
@@ -11,6 +12,7 @@ import {
   sum,
 } from '../../../../core/time.ts';
 import { beyondPanicLimit } from '../../correction.ts';
+import { assumeSlewOver } from '../../leader-slew.ts';
 import {
   acceptSample,
   findContradiction,
@@ -84,7 +86,8 @@ export function refuseAdjustment(state: State, from: NodeId): Step<Berkeley> {
 /**
  * Derives the error bound from the coordinator's reading at `asOf`, unless that reading contradicts the previous one.
  */
-function updateErrorBound({ rho }: Config, sync: SyncState, adjust: Adjust, now: Reading): SyncState {
+function updateErrorBound(config: Config, sync: SyncState, adjust: Adjust, now: Reading): SyncState {
+  const { rho } = config;
   const { round, by, asOf: at, corrected, pending, limit } = adjust;
   // Between the coordinator's reading and the arrival of the adjustment, this clock still ran at its old frequency.
   // That adds to the error.
@@ -105,5 +108,6 @@ function updateErrorBound({ rho }: Config, sync: SyncState, adjust: Adjust, now:
   if (why !== undefined) return recordCorrection(markDisrupted(sync, why, sample), { error, asOf: at }, round);
   const steady =
     adjust.steady === null ? undefined : { ...adjust.steady, error: sum(adjust.steady.error, frequencyError) };
-  return acceptSample(sync, { leaderPending: pending, error, asOf: at, growth, steady }, sample, round);
+  const bound = assumeSlewOver(config, { leaderPending: pending, error, asOf: at, growth, steady });
+  return acceptSample(sync, bound, sample, round);
 }

@@ -1,16 +1,23 @@
 /** The client's state after a reading: a new error bound, or the reason for a failure. */
 
 import type { Effect, NodeId, Step } from '../../../../core/protocol.ts';
+import { assumeSlewOver } from '../../leader-slew.ts';
 import { acceptSample, markDisrupted, recordCorrection, statusChange } from '../../sync-state.ts';
 import type { ConfigWithMethod } from '../method.ts';
-import type { Cristian, Event, State } from '../types.ts';
+import type { Config, Cristian, Event, State } from '../types.ts';
 import type { AcceptedReading, Contradiction } from './reading.ts';
 
 /** A client that is on probation corrects its clock, but reports no error bound yet. */
-export function recordReading(state: State, { errorBound, sample, line, steady }: AcceptedReading): State {
+export function recordReading(
+  config: Config,
+  state: State,
+  { errorBound, sample, line, steady }: AcceptedReading,
+): State {
   const { sync, track } = state;
   const isOnProbation = track !== undefined && track.probation > 0;
-  const corrected = isOnProbation ? recordCorrection(sync, errorBound) : acceptSample(sync, errorBound, sample);
+  const corrected = isOnProbation
+    ? recordCorrection(sync, errorBound)
+    : acceptSample(sync, assumeSlewOver(config, errorBound), sample);
   return { ...state, sync: corrected, track: track && { ...track, line, steady } };
 }
 

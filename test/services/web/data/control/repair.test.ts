@@ -1,11 +1,13 @@
 import { expect, it } from 'vitest';
 import { findRepair } from '../../../../../services/web/data/control/repair.ts';
 import { verdictLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
+import { realLimits } from '../../../../helpers/unit/clock-limits.ts';
 
 const far = { errorUs: 1_500e6, isRefusing: true };
 const stateOf = (clocks) => ({
   leader: 'master',
   setup: { clock: 'berkeley' },
+  clockLimits: realLimits,
   verdicts: [{ rule: 'clock.bound', verdict: 'holds', finding: '' }],
   nodes: ['kmc', 'mit', 'tapmi', 'sols', 'master'].map((name) => ({
     name,

@@ -8,6 +8,7 @@ import { electionConfigOf } from '../../../../../../shared/runtime/tuning.ts';
 it('gives the first page of the site the election settings of docker compose up', () => {
   const compose = readFileSync(new URL('../../../../../../docker-compose.yml', import.meta.url), 'utf8');
   const [, ms] = /ELECTION_OK_MIN_MS:-(\d+)/.exec(compose);
-  const live = electionConfig({ ELECTION_OK_MIN_MS: milliseconds(Number(ms)), WAIT_FOR_MEMBERS: true });
+  const [, DRIFTS] = /DRIFTS:-(\w+)/.exec(compose);
+  const live = electionConfig({ ELECTION_OK_MIN_MS: milliseconds(Number(ms)), WAIT_FOR_MEMBERS: true, DRIFTS });
   expect(electionConfigOf(homeScenario)).toEqual(live);
 });

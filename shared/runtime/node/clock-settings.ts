@@ -3,14 +3,23 @@
  * drifts they run as in the textbook, and each limit follows from the assumed drift and the period.
  */
 
-import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/types.ts';
-import { type Config as CristianConfig, defaults as cristianDefaults } from '../algorithms/clocks/cristian/types.ts';
-import { maxSlewRate } from '../algorithms/clocks/disciplined.ts';
-import type { ClockSettings } from '../algorithms/clocks/index.ts';
-import { type Config as MarzulloConfig, defaults as marzulloDefaults } from '../algorithms/clocks/marzullo/types.ts';
-import { type CorrectionPolicy, defaultPolicy } from '../core/correction-policy.ts';
-import { type Duration, longest, milliseconds, minus, none, type Ppm, ppm, seconds, sum } from '../core/time.ts';
-import { driftPerPeriod, type LimitSettings } from './clock-limits.ts';
+import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from '../../algorithms/clocks/berkeley/types.ts';
+import { type Config as CristianConfig, defaults as cristianDefaults } from '../../algorithms/clocks/cristian/types.ts';
+import type { ClockSettings } from '../../algorithms/clocks/index.ts';
+import { type Config as MarzulloConfig, defaults as marzulloDefaults } from '../../algorithms/clocks/marzullo/types.ts';
+import { type CorrectionPolicy, defaultPolicy, maxSlewRate } from '../../core/correction-policy.ts';
+import {
+  type Duration,
+  longest,
+  maxDriftOver,
+  milliseconds,
+  minus,
+  none,
+  type Ppm,
+  ppm,
+  seconds,
+  sum,
+} from '../../core/time.ts';
 
 /** A cluster's overrides of the default clock settings. */
 export interface Tuning {
@@ -22,8 +31,12 @@ export interface Tuning {
   readonly servers?: 'leader' | 'all';
 }
 
+/** 2 rho T */
+export const driftPerPeriod = ({ rho, period }: Pick<BerkeleyConfig, 'rho' | 'period'>): Duration =>
+  maxDriftOver(period, ppm(2 * rho));
+
 /** The period is the lab sheet's. */
-export const largeDriftDefaults = { period: seconds(5), rho: ppm(10_000) };
+const largeDriftDefaults = { period: seconds(5), rho: ppm(10_000) };
 
 /** A reading is wrong by at most half its round trip, so this keeps the error far below the drift of a period. */
 export const goodRoundTrip = milliseconds(25);
@@ -90,5 +103,5 @@ export const maxFrequencyOf = ({ cristian, berkeley }: ClockSettings): Ppm =>
   ppm(Math.max(cristian.policy.frequency, berkeley.policy.frequency));
 
 /** Leases are timed on the drifting clocks, so they must assume at least the same drift. */
-export const leaseDriftOf = ({ drifts, cristian, berkeley }: LimitSettings): { readonly leaseRho?: Ppm } =>
+export const leaseDriftOf = ({ drifts, cristian, berkeley }: ClockSettings): { readonly leaseRho?: Ppm } =>
   drifts === undefined ? {} : { leaseRho: ppm(Math.max(cristian.rho, berkeley.rho)) };
