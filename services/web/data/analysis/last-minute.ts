@@ -8,12 +8,12 @@ import type { Store } from '../state/store.ts';
 
 export const minuteUs = 60_000_000;
 /** A run that has just begun is drawn on this span, which then grows to a minute. */
-const minSpanUs = 20_000_000;
+const minSpanUs = 10_000_000;
 /** Clocks that agree are drawn close together, so the axis covers at least this range. */
 const minRangeUs = 20_000;
 /** The clocks' first offsets stay on the axis for this long after the first correction. */
 const startShownUs = 10_000_000;
-/** The spread is measured over two periods, but over at least this time. */
+/** The spread is measured over a little more than a period, but over at least this time. */
 const minMeasuredUs = 10_000_000;
 
 export interface CurvePoint {
@@ -72,12 +72,12 @@ export function lastMinuteOf(store: Pick<Store, 'curves' | 'hello'>, toUs: numbe
 }
 
 /**
- * The height of the teeth: the members' largest spread in the last two periods, since they were last out of sync. Only
+ * The height of the teeth: the members' largest recent spread, since they were last out of sync. Only
  * the peaks and the present count, so the number stays the same between two rounds.
  */
 export function measureSpread({ toUs, spreads }: LastMinute, { periodUs, inSyncUs }: ClockLimits): number | undefined {
   const apartUs = spreads.findLast(({ us }) => us > inSyncUs)?.atUs ?? Number.NEGATIVE_INFINITY;
-  const sinceUs = Math.max(apartUs, toUs - Math.max(minMeasuredUs, 2 * periodUs));
+  const sinceUs = Math.max(apartUs, toUs - Math.max(minMeasuredUs, 1.2 * periodUs));
   const peaks = spreads.filter(({ atUs, us }, i) => {
     const next = spreads[i + 1];
     if (next === undefined) return atUs > sinceUs;

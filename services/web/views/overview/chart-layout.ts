@@ -1,5 +1,6 @@
 /** Lays out the chart of the last minute. Lengths are in pixels, and times in microseconds. */
 
+import { median } from '../../../../shared/core/maths.ts';
 import { describeChangeInFull } from '../../../../shared/monitor/frames/changes.ts';
 import type { Change } from '../../../../shared/monitor/journal/episodes.ts';
 import { formatterFor } from '../../../../shared/monitor/steps/arithmetic.ts';
@@ -9,7 +10,13 @@ import type { ClockLimits } from '../../../../shared/runtime/clock-limits.ts';
 import { type Point, textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import { niceStep } from '../../../../shared/simulation/diagram/scale.ts';
 import type { Size } from '../../components/widgets/use-size.ts';
-import { type LastMinute, offsetRangeOf, type Range } from '../../data/analysis/last-minute.ts';
+import {
+  type Curve,
+  type CurvePoint,
+  type LastMinute,
+  offsetRangeOf,
+  type Range,
+} from '../../data/analysis/last-minute.ts';
 import { labelChange } from './mark-labels.ts';
 
 export const fontSize = 13;
@@ -175,27 +182,34 @@ export function layOutChart(
   }
   const beyond = [...labelBeyond(1, highUs, top + rowHeight / 2), ...labelBeyond(-1, lowUs, bottom - rowHeight / 2)];
 
-  const stride = Math.ceil((clocks.length * rowHeight) / (bottom - top + 2 * rowHeight));
-  const ends = clocks
-    .map((clock) => ({ clock, y: Math.max(top, Math.min(bottom, yOf(clock.pieces.at(-1)?.at(-1)?.us ?? lowUs))) }))
-    .sort((a, b) => a.y - b.y);
-  const named = ends.filter((_, i) => i % stride === 0);
+  const stride = Math.ceil((clocks.length * rowHeight) / (bottom - top + rowHeight));
+  /** The lines cross in every round. So that the names keep their order, it is that of the last period's median. */
+  function rankOf({ pieces }: Curve): number {
+    const piece = pieces.at(-1) ?? [];
+    const last = piece.at(-1) as CurvePoint;
+    const usualUs = median(piece.filter(({ atUs }) => atUs > last.atUs - limits.periodUs).map(({ us }) => us));
+    return Math.max(last.us - limits.driftUs / 2, Math.min(last.us + limits.driftUs / 2, usualUs));
+  }
+  const endOf = ({ pieces }: Curve): number => Math.max(top, Math.min(bottom, yOf(Number(pieces.at(-1)?.at(-1)?.us))));
+  const named = clocks
+    .map((clock) => ({ id: clock.id, y: endOf(clock), rank: rankOf(clock) }))
+    .sort((a, b) => b.rank - a.rank)
+    .filter((_, i) => i % stride === 0);
   const nameYs = spreadOut(
-    named.map(({ y }) => y),
+    named.map(({ y }) => y).sort((a, b) => a - b),
     top,
-    bottom + rowHeight / 2,
+    bottom,
   );
   const lines = clocks.map((clock): ClockLine => {
     const { id, name, hue, role, pieces } = clock;
-    const end = ends.find((one) => one.clock === clock) as (typeof ends)[number];
     return {
       id,
       name,
       hue,
       isDevice: role === 'device',
       pieces: pieces.map((piece) => cornersOf(piece.map(({ atUs, us }) => ({ x: xOf(atUs), y: yOf(us) })))),
-      endY: end.y,
-      nameY: nameYs[named.indexOf(end)],
+      endY: endOf(clock),
+      nameY: nameYs[named.findIndex((one) => one.id === id)],
     };
   });
 
