@@ -172,7 +172,7 @@ function Pictures({ state }: { readonly state: StateView }) {
         <ClockControls />
       </ClockPicture>
       {choice.value === 'drift' ? (
-        <DriftPicture state={state} algorithm={algorithm} recent={listed.filter(({ kind }) => kind !== 'refusal')}>
+        <DriftPicture state={state} algorithm={algorithm} corrections={listed.filter(({ kind }) => kind !== 'refusal')}>
           <p class="other-pictures">
             {link(undefined, `Show the last ${correctionNameOf(algorithm)}`)}
             {mainLink}

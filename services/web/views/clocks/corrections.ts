@@ -39,7 +39,7 @@ export function findMainCorrection(
 }
 
 /**
- * Returns the last of the `decisions`, unless the clocks are still coming together. A node counts an adjustment that it
+ * Returns the last of the `decisions`, unless a clock is still slewing after a large one. A node counts an adjustment that it
  * has not finished as done, so the corrections after a large one would not explain why the clocks still move. `isLast`
  * asks for the last one in any case. Of the clients' readings in the last two periods, that of `preferred` is taken.
  */
@@ -56,10 +56,9 @@ export function findDecision(
   );
   const last = all.at(-1);
   if (last === undefined || last.event.kind === 'berkeley.round-refused') return last;
-  const main = options.isLast ? undefined : findMainCorrection(store, algorithm, atUs);
-  const isApart = (main?.convergence.togetherUs ?? atUs) >= atUs;
-  if (main !== undefined && isApart && main.convergence === store.journal.lastAt('convergence', atUs))
-    return main.correction;
+  const isSlewing = nodes.some(({ clock }) => Math.abs(clock.slew?.pendingUs ?? 0) > clockLimits.inSyncUs);
+  const main = isSlewing && !options.isLast ? findMainCorrection(store, algorithm, atUs) : undefined;
+  if (main !== undefined && main.convergence === store.journal.lastAt('convergence', atUs)) return main.correction;
   const own = all.findLast(({ event }) => event.node === options.preferred);
   return own !== undefined && last.event.trueUs - own.event.trueUs < 2 * clockLimits.periodUs ? own : last;
 }

@@ -7,7 +7,8 @@ import { type PresentOffsets, presentOffsetsOf } from '../../../../shared/monito
 import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
 import { formatPpm, formatSigned } from '../../../../shared/monitor/steps/format.ts';
 import { Crown } from '../../components/widgets/icons.tsx';
-import { clocks } from '../../data/state/model.ts';
+import { minuteUs } from '../../data/analysis/last-minute.ts';
+import { clocks, store } from '../../data/state/model.ts';
 import { Picture } from '../overview/picture.tsx';
 import { describeDrift, describeFastestDrift, describeRateCorrection, explainCorrections } from './drift-sentences.ts';
 import { StepThroughCorrection } from './step-through.tsx';
@@ -19,12 +20,14 @@ interface Props {
   readonly state: StateView;
   readonly algorithm: string;
   /** The algorithm's corrections of the last minute. */
-  readonly recent: readonly Decision[];
+  readonly corrections: readonly Decision[];
   /** The links to the other pictures. */
   readonly children: ComponentChildren;
 }
 
-export function DriftPicture({ state, algorithm, recent, children }: Props) {
+export function DriftPicture({ state, algorithm, corrections, children }: Props) {
+  const spanUs = Math.min(minuteUs, 3 * state.clockLimits.periodUs);
+  const recent = corrections.filter(({ event }) => event.trueUs > store.shownUs() - spanUs);
   const offsets = presentOffsetsOf(state);
   const { length } = clocks.value;
   return (
@@ -32,7 +35,7 @@ export function DriftPicture({ state, algorithm, recent, children }: Props) {
       name="drift"
       title={describeFastestDrift(state)}
       sentence="No other clock drifts faster. A clock that is ahead has a positive offset."
-      button={<StepThroughCorrection decision={recent.at(-1)} />}
+      button={<StepThroughCorrection decision={corrections.at(-1)} />}
     >
       <div class={`drawing ${length > maxRows.ofTwoLines ? 'many' : ''} ${length > maxRows.onScreen ? 'is-tall' : ''}`}>
         <table>
@@ -66,7 +69,7 @@ export function DriftPicture({ state, algorithm, recent, children }: Props) {
         </table>
       </div>
       <div class="reason">
-        {explainCorrections(state, algorithm, recent).map((text, i) => (
+        {explainCorrections(state, algorithm, recent, spanUs).map((text, i) => (
           <p key={i}>{text}</p>
         ))}
       </div>

@@ -52,14 +52,15 @@ function describeCommonRate(state: Pick<StateView, 'nodes'>, algorithm: string):
   return `The nodes have learned their rates. After rate correction, the drift is ${range}. ${describeReference(state, algorithm)}`.trimEnd();
 }
 
-/** Says how much the `recent` corrections moved the clocks, and then why, if the rates show that. */
+/** Says how much the `recent` corrections, those of the last `spanUs`, moved the clocks, and then why, if the rates show that. */
 export function explainCorrections(
   state: Pick<StateView, 'nodes'>,
   algorithm: string,
   recent: readonly { readonly sizeUs: number }[],
+  spanUs: number,
 ): readonly string[] {
   const name = correctionNameOf(algorithm);
-  const span = 'In the last minute';
+  const span = `In the last ${formatTimeSpan(spanUs)}`;
   const isCommon = haveCommonRate(state);
   if (recent.length === 0) {
     if (isCommon === undefined) return [`The ${name}s at this time are unknown.`];

@@ -137,7 +137,7 @@ export function layOutChart(
     minute.curves.filter(({ id }) => id === node.id).map((c) => ({ ...node, ...c })),
   );
   const left = rowHeight + widthOf(['+000 ms', ...ticks.map(({ text }) => text)]);
-  const right = width - widthOf(clocks.map(({ name }) => name)) - 12;
+  const right = width - widthOf(clocks.map(({ name }) => name)) - 15;
   const xOf = (atUs: number): number => left + ((right - left) * (atUs - fromUs)) / (toUs - fromUs);
 
   const marked = changes
