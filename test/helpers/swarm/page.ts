@@ -40,7 +40,10 @@ export function compareRounds({ truth }, store, story) {
     const step = truth.get(`${node}/${incarnation}`).filter((event) => event.trueUs === trueUs);
     const { round, counted, average, rule } = step.find(({ kind }) => kind === 'berkeley.round-finished');
     const readings = [...step.filter(({ kind }) => kind === 'berkeley.sampled'), { of: node, offset: 0 }];
-    const correction = findDecision(store, { ...store.snapshots.last.state, nodes }, 'berkeley', trueUs, { isLast: true, preferred: node });
+    const correction = findDecision(store, { ...store.snapshots.last.state, nodes }, 'berkeley', trueUs, {
+      isLast: true,
+      preferred: node,
+    });
     const { subject, working, picture } = explainCorrection(correctionAt(store, correction, trueUs), castOf(nodes));
     const context = `${subject}: ${working[0]}, ${story}`;
     const unitUs = correction.sizeUs > 10_000 ? 1_000 : 10;

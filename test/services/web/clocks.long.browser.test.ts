@@ -1,46 +1,106 @@
-/** The Clocks view of a cluster in which nothing has happened for more than a minute. */
-import { expect, it } from 'vitest';
+/** The chart, the choice of a round and the controls of the Clocks view, with the site's default cluster. */
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
+import { encodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
-import { showView } from '../../helpers/browser/navigation.ts';
-import { heading, press, visit } from '../../helpers/browser/overview.ts';
+import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
+import { type Site, serveSite } from '../../helpers/browser/site.ts';
+import { findTextFaults } from '../../helpers/browser/text-faults.ts';
 
-async function visitClocks(overrides) {
-  const { page } = await visit({ mutex: undefined, ...overrides }, 80);
-  await showView(page, 'Clocks');
-  await heading(page, /tapmi would gain 360.ms in an hour/);
+let site: Site;
+let browser: Browser;
+beforeAll(async () => {
+  [site, browser] = await Promise.all([serveSite(), startChromium()]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await site?.stop();
+});
+
+/** Opens a view, paused at `atS`. */
+async function open(view: string, atS: number, edits: readonly string[] = []): Promise<Page> {
+  const { page, errors } = await openPage(browser, { viewport: { width: 1366, height: 768 } });
+  onTestFinished(async () => {
+    await page.close();
+    expect(errors).toEqual([]);
+  });
+  page.setDefaultTimeout(60_000);
+  const run = await encodeSharedRun({ scenario: homeScenario.name, edits });
+  await page.goto(`${site.url}#run=${run}&view=${view}&at=${atS * 1e6}`);
   return page;
 }
 
-it.each([
-  ['berkeley', 'round', /^Round 1: /],
-  ['cristian', 'adjustment', /appeared to be \d{3}.* (ahead of|behind) master/],
-])('with %s, shows the drift, the last major %s after one click, and a fault at once', async (clock, _, title) => {
-  const page = await visitClocks({ clock });
-  expect(await page.getByRole('row', { name: 'sols' }).textContent()).toMatch(
-    /^sols [+−]?0[.\d]*\sms loses 5\.7\sms a\sminute −95\sppm\+[5-7](\.\d\d?)?\sms/,
-  );
-  expect(await page.locator('.picture-clocks .name').allTextContents()).toEqual(
-    'tapmi kmc mobile master mit laptop sols'.split(' '),
-  );
-  expect(await seriousViolationsOn(page)).toEqual([]);
-  await press(page, 'Show the last major correction');
-  await heading(page, title);
-  await page.getByText(/kmc was \+480.ms/).waitFor();
-  await press(page, 'Show the drift');
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const heading = (page: Page, name: RegExp) => page.getByRole('heading', { name }).waitFor();
+const marks = (page: Page) => page.locator('.minute-chart .change text');
+const waitForMark = (page: Page, label: string) => marks(page).getByText(label, { exact: true }).waitFor();
 
-  await page.locator('.shows-details').click();
-  await expect.poll(() => page.locator('.following figure:has(h3) .axis-title').count()).toBe(6);
-  await press(page, 'Scramble the clocks');
-  await heading(page, /^The clocks are .* apart$/);
-  expect(await page.locator('.picture-drift, .uncorrected').count()).toBe(0);
+it.each(['home', 'clocks'])('marks five commands in the view %s, on a laptop and on a phone', async (view) => {
+  const page = await open(view, 75, [
+    '20s kill master',
+    '30s restart master',
+    '40s partition kmc,tapmi/mit,sols,master,mobile,laptop,ledger',
+    '55s heal',
+    '65s switch --clock cristian',
+  ]);
+  await waitForMark(page, 'Cristian');
+  for (const [width, height] of [
+    [1366, 768],
+    [1280, 720],
+    [390, 844],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await expect
+      .poll(() => marks(page).allTextContents())
+      .toEqual(['Cristian', 'heal', 'partition', 'master restarted', 'master crashed']);
+    await expect.poll(async () => (await findTextFaults(page)).join('\n')).not.toContain('picture-clocks');
+  }
+  expect(await page.getByText(/100 times/).count()).toBe(1);
 });
 
-it('fits ten members on a laptop with the fault toolbar, and on a phone', async () => {
-  const page = await visitClocks({ members: 10 });
-  await page.getByRole('switch', { name: 'Operate' }).click();
-  const boxOf = (selector) => page.locator(selector).evaluate((one) => one.getBoundingClientRect().toJSON());
-  expect((await boxOf('.picture-drift table')).bottom).toBeLessThanOrEqual((await boxOf('.reason')).top);
-  expect((await boxOf('.picture-drift')).bottom).toBeLessThanOrEqual((await boxOf('footer')).top);
-  await page.setViewportSize({ width: 390, height: 844 });
-  await expect.poll(() => page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+it('steps through the latest round, or one that the user chooses with the keyboard or in the chart', async () => {
+  const page = await open('clocks', 46);
+  await heading(page, /^Round 9:/);
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  await button(page, 'Earlier').focus();
+  for (const round of [8, 7]) {
+    await page.keyboard.press('Enter');
+    await heading(page, new RegExp(`^Round ${round}:`));
+  }
+  await button(page, 'Later').click();
+  await heading(page, /^Round 8:/);
+
+  // The markers are equally far apart, so the fifth of nine is in their middle.
+  const { x, y, width } = await page.locator('.decisions path').boundingBox();
+  await page.mouse.click(x + width / 2 + 5, y - 100);
+  await heading(page, /^Round 5:/);
+  await button(page, 'Step through').click();
+  await page.getByRole('dialog').getByText('Round 5 of the Berkeley algorithm').waitFor();
+  await page.keyboard.press('Escape');
+  await button(page, 'Latest').click();
+  await heading(page, /^Round 9:/);
+});
+
+it('changes the period, the rate correction and the synchronisation, and undoes each', async () => {
+  const page = await open('clocks', 15);
+  await heading(page, /2ρT.=.100.ms/);
+  await button(page, 'Resume').click();
+
+  await page.getByLabel('Period').selectOption({ label: '10\u00a0s' });
+  await heading(page, /2ρT.=.200.ms/);
+  await waitForMark(page, 'period 10\u00a0s');
+  await button(page, 'Undo').click();
+  await heading(page, /2ρT.=.100.ms/);
+
+  await page.getByLabel('Rate correction', { exact: true }).click();
+  await page.getByRole('checkbox', { name: 'Rate correction', checked: true }).waitFor();
+  await button(page, 'Undo').click();
+  await page.getByRole('checkbox', { name: 'Rate correction', checked: false }).waitFor();
+
+  await button(page, 'Stop synchronising').click();
+  await heading(page, /stopped/);
+  await button(page, 'Undo').click();
+  await waitForMark(page, 'sync resumed');
+  await page.getByText('No problems with the clocks.').waitFor();
 });

@@ -23,7 +23,8 @@ function openAfter(lab, seconds) {
     journal: { ...journal },
   };
   for (const [type, frame] of Object.entries(frames)) store.apply({ type, ...frame }, 0);
-  const reason = explainCorrections(state, state.setup.clock, listDecisions(store, atUs)).join(' ');
+  const recent = listDecisions(store, atUs).filter(({ event }) => event.trueUs > atUs - 6e6);
+  const reason = explainCorrections(state, state.setup.clock, recent, 6e6).join(' ');
   return { store, state, atUs, reason };
 }
 
@@ -35,7 +36,7 @@ it.each(['berkeley', 'cristian'])('gives the offsets, the drift and the last lar
   });
   const { store, state, atUs, reason } = openAfter(lab, 70);
   expect(describeFastestDrift(state)).toMatch(/tapmi would gain 360\sms/);
-  expect(reason).toMatch(/more than [\d.]+\sms.*learned their rates/);
+  expect(reason).toMatch(/more than 0\.\d+\sms.*learned their rates/);
   for (const { id, clock } of state.nodes.filter(({ role }) => role !== 'ledger')) {
     expect(presentOffsetsOf(state).offsetsUs.get(id)).toBe(clock.trueOffsetFromLeaderUs);
   }
@@ -45,7 +46,7 @@ it.each(['berkeley', 'cristian'])('gives the offsets, the drift and the last lar
   const { leader, offsetsUs } = presentOffsetsOf(leaderless.state);
   expect([leader, offsetsUs.size]).toEqual([undefined, 6]);
   expect([...offsetsUs.values()].reduce((sum, us) => sum + us)).toBeCloseTo(0);
-  expect(explainCorrections(leaderless.state, clock, []).join()).toMatch(/no leader.*last rate correction/);
+  expect(explainCorrections(leaderless.state, clock, [], 6e6).join()).toMatch(/no leader.*last rate correction/);
 });
 
 it.each([
@@ -70,13 +71,15 @@ it.each([
     { ...member, name: 'sols', clock: { driftPpm: -95, frequencyPpm: 104 } },
     { ...member, name: 'master', leading: true, clock: { driftPpm: 15, frequencyPpm } },
   ];
-  expect(explainCorrections({ nodes }, clock, [{ sizeUs: 10 }])[1]).toMatch(sentence);
+  expect(explainCorrections({ nodes }, clock, [{ sizeUs: 10 }], 6e6)[1]).toMatch(sentence);
 });
 
 it('does not credit rate corrections if only the devices make them, as beside a student’s program', () => {
   const nodeOf = (role, driftPpm, frequencyPpm) => ({ name: role, role, clock: { driftPpm, frequencyPpm } });
   const nodes = [nodeOf('member', 10, 0), nodeOf('member', -10, 0), nodeOf('device', -100, 110)];
   expect([haveCommonRate({ nodes }), haveCommonRate({ nodes: nodes.toSpliced(1, 1) })]).toEqual([false, true]);
-  expect(explainCorrections({ nodes }, 'program', [{ sizeUs: 1_231 }]).join()).toMatch(/1\.24\sms.*different rates/);
+  expect(explainCorrections({ nodes }, 'program', [{ sizeUs: 1_231 }], 6e6).join()).toMatch(
+    /1\.24\sms.*different rates/,
+  );
   expect(describeFastestDrift({ nodes })).toMatch(/device would lose 360\sms/);
 });

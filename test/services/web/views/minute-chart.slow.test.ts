@@ -2,13 +2,18 @@
 
 import { describe, expect, it } from 'vitest';
 import { lastMinuteOf, measureSpread, offsetRangeOf } from '../../../../services/web/data/analysis/last-minute.ts';
+import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
+import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
+import { clockStateOf } from '../../../../services/web/text/states.ts';
 import { findDecision, listDecisions } from '../../../../services/web/views/clocks/corrections.ts';
 import { layOutChart } from '../../../../services/web/views/overview/chart-layout.ts';
 import { describeBound, describeSpread } from '../../../../services/web/views/overview/spread-sentences.ts';
+import { violationLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
+import { partStatusOf } from '../../../../services/web/views/part-view/part-status.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
-import { storeAfterFile } from '../../../helpers/browser/simulated-store.ts';
+import { storeAfter, storeAfterFile } from '../../../helpers/browser/simulated-store.ts';
 
 const plain = (text) => text.replaceAll('\u00a0', ' ');
 
@@ -154,6 +159,19 @@ describe('the title', () => {
     expect(title).toMatch(/^The members agree within [\d.]+ ms; 2ρT = [\d.]+ ms$/);
     expect([sentence.includes('quartz'), Math.round(rangeMs)]).toEqual([false, 20]);
   });
+});
+
+it.each(['berkeley', 'cristian'])('raises no alarm in any view during the ordinary rounds of %s', (clock) => {
+  const { store } = storeAfter(70, [], { instead: { clock } }, homeScenario);
+  for (const { atUs, state } of store.snapshots.between(15e6, 70e6)) {
+    const clocks = state.nodes.filter(({ role }) => role !== 'ledger');
+    expect({
+      agreement: judgeClocks(state).kind,
+      clocks: [...new Set(clocks.map((node) => clockStateOf(node, state)))],
+      tones: [statusLineOf(state, () => undefined, atUs).tone, partStatusOf(state, 'clock').tone],
+      violation: violationLineOf(state),
+    }).toEqual({ agreement: 'agree', clocks: ['synchronized'], tones: ['good', 'good'], violation: undefined });
+  }
 });
 
 it('offers every round of the last minute, and by default the latest, also with a long period', () => {
