@@ -231,7 +231,9 @@ function electionRules(run, election) {
     run.history.findLast((e) => e.kind === 'election.elected' && e.node === id && e.leader === id && e.trueUs <= toUs);
   const haveWon = (names) =>
     names === 'no node' ? results.every(({ node, leader }) => node !== leader) : idsIn(run, names).every(ownResult);
-  const cutUs = partition === null ? cause?.fromUs : Math.max(fromUs, partition.fromUs);
+  // An election that a partition has caused can begin just after the heal.
+  const lastCutUs = (partition?.healedUs ?? Infinity) - 1;
+  const cutUs = partition === null ? cause?.fromUs : Math.min(lastCutUs, Math.max(fromUs, partition.fromUs));
   const aftermathUs = run.journal.episodes.find(({ id }) => id === partition?.id)?.toUs;
   const [first] = during('election.started');
   return [
