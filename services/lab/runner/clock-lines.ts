@@ -10,7 +10,8 @@ import { listCounted } from '../../../shared/runtime/sentences/round.ts';
 import { configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 
 /** In other scenarios, the clocks are only the background. */
-export const isAboutClocks = ({ election, mutex, timeline }: Scenario): boolean =>
+export const isAboutClocks = ({ election, mutex, tuning, timeline }: Scenario): boolean =>
+  tuning?.drifts === 'large' ||
   (election === undefined && mutex === undefined) ||
   timeline.some(({ verb }) => ['clock', 'lie', 'scramble', 'commit'].includes(verb));
 
