@@ -153,12 +153,14 @@ function labelSwitch(change: Change): string {
   const rateCorrection = rateCorrectionSwitchOf(change);
   if (parts.length === 0)
     return event.generation === event.number ? 'The lock was restarted' : 'A switch changed nothing';
-  if (parts.includes('sync')) return `Synchronisation was ${syncSwitchOf(change) === 'off' ? 'stopped' : 'resumed'}`;
-  const only = parts.length === 1 ? parts[0] : undefined;
-  if (only === 'period') return `The period became ${titleOfChoice(event.period)}`;
-  if (only === 'clock') return `The clocks switched to ${titleOf(event.clock)}`;
-  if (only === 'discipline' && rateCorrection !== undefined) return `Rate correction was switched ${rateCorrection}`;
-  return 'The algorithms were switched';
+  const labels: Partial<Record<SwitchedPart, string>> = {
+    clock: `Switch to ${titleOf(event.clock)}`,
+    ...(rateCorrection && { discipline: `Rate correction ${rateCorrection}` }),
+    period: `Period ${titleOfChoice(event.period)}`,
+    sync: `Sync ${syncSwitchOf(change) === 'off' ? 'stopped' : 'resumed'}`,
+  };
+  const own = parts.flatMap((part) => labels[part] ?? []);
+  return own.length === parts.length ? own.join(', ') : 'The algorithms were switched';
 }
 
 function describeSwitch(change: Change, nameOf: NameOf): string {

@@ -8,6 +8,7 @@ import { describeChange, describeChangeInFull } from '../../monitor/frames/chang
 import type { RuntimeName } from '../../monitor/frames/live-frames.ts';
 import type { Episode } from '../../monitor/journal/episodes.ts';
 import { describeSetup, titleOf } from '../../monitor/steps/algorithms.ts';
+import { closeUpKey } from '../../monitor/steps/clocks/close-up.ts';
 import { tellerOf } from '../../monitor/steps/tell.ts';
 import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import { type Entry, keepTogether, tag, writeGiven } from '../exercises/record.ts';
@@ -106,7 +107,9 @@ function writeFigure({ svg, text, note, working = [] }: Figure): string {
 
 function writeCloseUps(run: ReportedRun): readonly string[] {
   const [first, ...others] = drawCloseUps(run).map(writeFigure);
-  return first === undefined ? [] : [keepTogether('<h2>A close-up of the sawtooth</h2>', first), ...others];
+  return first === undefined
+    ? []
+    : [keepTogether('<h2>A close-up of the sawtooth</h2>', tag('p', closeUpKey, 'note'), first), ...others];
 }
 
 const legend =
@@ -116,7 +119,7 @@ function writeEpisode(episode: Episode, number: number, run: ReportedRun, note: 
   const { fromUs, cause, isOver } = episode;
   const sentences = [
     `${describeTime(run, fromUs)}.`,
-    ...(cause === null ? [] : [`Cause: ${describeChange(cause, run.cast.nameOf)}.`]),
+    ...(cause === null || episode.kind === 'switch' ? [] : [`Cause: ${describeChange(cause, run.cast.nameOf)}.`]),
     ...(isOver ? [] : ['It had not ended when this report was written.']),
   ];
   const repeated = `${tellerOf(episode).headline(episode, run.cast)}.`;

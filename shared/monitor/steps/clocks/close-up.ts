@@ -11,6 +11,9 @@ import { offsetTitle, ticksOf } from './charts.ts';
 
 const { round, number, operand, ms } = formatterFor(100);
 
+export const closeUpKey =
+  'The black bar is the measured spread of the members. ρ is the assumed drift, and T is the period. The errors of the readings add to 2ρT.';
+
 function chartOfCloseUp({ fromUs, toUs, limits, lines, rounds, widest }: CloseUp, { nodes }: Cast): ChartPicture {
   const positionOf = (atUs: number): number => (atUs - fromUs) / (toUs - fromUs);
   return {
@@ -46,6 +49,6 @@ export function explainCloseUp(closeUp: CloseUp, cast: Cast, startUs: number): S
       `measured spread = ${number(widest.highUs)} − ${operand(widest.lowUs)} = ${ms(spreadUs)}`,
       `2ρT = 2 × ${limits.rhoPpm / 1e6} × ${period} = ${ms(limits.driftUs)}`,
     ],
-    note: `The close-up begins ${when}. The black bar is the measured spread. ρ is the assumed drift, and T is the period. 2ρT does not include the errors of the readings.`,
+    note: `The close-up begins ${when}.`,
   };
 }
