@@ -172,7 +172,7 @@ function launchOptions({ clock, discipline, perSecond }: ClockPlan, delays: Link
   const samples = String(Math.round(perSecond * periodSeconds));
   // An empty value overrides a value from the user's shell, and counts as unset.
   const env = {
-    ...{ ELECTION: 'bully', SETTLE_MS: '', CLOCK_PERIOD_MS: '', TUNING: '', DISCIPLINE: discipline },
+    ...{ ELECTION: 'bully', DRIFTS: 'real', SETTLE_MS: '', CLOCK_PERIOD_MS: '', TUNING: '', DISCIPLINE: discipline },
     ...{ CRISTIAN_SAMPLES: samples, BERKELEY_PROBES: clock === 'berkeley' ? samples : '' },
     LINKS: delays === undefined || delays.out === delays.back ? '' : `delay master:all ${formatDelay(delays.back)}`,
     LINK_DELAY: delays === undefined ? 'none' : formatDelay(delays.out),

@@ -51,6 +51,7 @@ async function startCluster({ on, mode, settings: timing, seed }: BenchSetup): P
     LINK_DELAY: 'none',
     LINK_LOSS: '0',
     SEED: `${seed}`,
+    DRIFTS: 'real',
     SETTLE_MS: '',
     CLOCK_PERIOD_MS: '',
   };

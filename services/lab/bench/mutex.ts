@@ -88,6 +88,7 @@ async function measureLockstepLock(
   // Slow heartbeats prevent false suspicions on a busy machine. An empty variable counts as unset.
   const env = {
     ELECTION: 'bully',
+    DRIFTS: 'real',
     SETTLE_MS: '',
     CLOCK_PERIOD_MS: '',
     HEARTBEAT_MS: '1000',

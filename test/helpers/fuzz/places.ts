@@ -11,7 +11,8 @@ export interface Place {
 
 /** Returns `value` and all its nested fields and array elements. `value` must fit `schema`. */
 export function places(schema: z.core.$ZodType, value: unknown, path: Path = []): readonly Place[] {
-  if (schema instanceof z.ZodOptional) return value === undefined ? [] : places(schema.unwrap(), value, path);
+  if (schema instanceof z.ZodOptional || schema instanceof z.ZodExactOptional)
+    return value === undefined ? [] : places(schema.unwrap(), value, path);
   if (schema instanceof z.ZodUnion) {
     const fitting = schema.options.find((option) => z.safeParse(option, value).success);
     return fitting === undefined ? [] : places(fitting, value, path);

@@ -9,6 +9,7 @@
  * `discipline: offset` runs these steps as they stand. The other disciplines also correct the rate of the clock
  * (`fitted/`). The code in `safeguards/` keeps the error bound, and handles faults and changes of leader.
  */
+import { rateScaleOf } from '../../../core/correction-policy.ts';
 import {
   chainTransition,
   type NodeId,
@@ -21,7 +22,15 @@ import { type Duration, minus, type Ppm, type RawTime } from '../../../core/time
 import { afterRefusal, beyondPanicLimit, planCorrection, withFrequency } from '../correction.ts';
 import { type ClockHandlers, createClockProtocol, handleSilenceTimer } from '../handlers.ts';
 import { type SyncState, statusChange, targetOf } from '../sync-state.ts';
-import { type Estimate, estimate, exactAssumptions, roundTrip, type Sample, type Samples } from './estimators.ts';
+import {
+  type Estimate,
+  estimate,
+  estimateAsTextbook,
+  exactAssumptions,
+  roundTrip,
+  type Sample,
+  type Samples,
+} from './estimators.ts';
 import { readingEvents } from './events.ts';
 import { fittedMethod } from './fitted/method.ts';
 import type { Reply, Request } from './messages.ts';
@@ -124,11 +133,15 @@ const isComplete = ({ samples, attempts }: Config, { exchanges }: State): boolea
  * Step 4. The client estimates the server's clock, by default from the sample with the shortest round trip. When that
  * reply arrived, the server's clock showed about T + D: its time plus half the round trip. See `estimateSingle`.
  */
-const estimateServerClock = (
-  { estimator, rho }: Config,
+function estimateServerClock(
+  { estimator, rho, policy }: Config,
   { leastDelay }: State,
   samples: Samples,
-): Estimate | undefined => estimate(estimator, samples, exactAssumptions(rho, leastDelay));
+): Estimate | undefined {
+  const assumptions = exactAssumptions(rho, leastDelay);
+  const isTextbook = rateScaleOf(policy) > 1 && estimator !== 'intersection';
+  return (isTextbook ? estimateAsTextbook : estimate)(estimator, samples, assumptions);
+}
 
 /**
  * Step 5. The client adjusts its clock. A reading without any sample has failed, and changes nothing.

@@ -4,7 +4,17 @@
  */
 import { square } from '../../../core/maths.ts';
 import type { ClockTime, Duration, Ppm, RawTime } from '../../../core/time.ts';
-import { elapsed, longest, maxDriftOver, microseconds, minus, shortest, sum } from '../../../core/time.ts';
+import {
+  elapsed,
+  longest,
+  magnitude,
+  maxDriftOver,
+  microseconds,
+  minus,
+  ppm,
+  shortest,
+  sum,
+} from '../../../core/time.ts';
 import { maxRelativeDrift, rhoOnOwnClock } from '../sync-state.ts';
 
 export interface Sample {
@@ -101,6 +111,21 @@ export function estimate(estimator: Estimator, samples: Samples, assumptions: As
     case 'intersection':
       return estimateIntersection(samples, assumptions);
   }
+}
+
+/**
+ * The textbook's T + D, with an error that still allows for drift. With large drifts the paper's terms in rho would show
+ * in the result, and a student's calculator would give another one.
+ */
+export function estimateAsTextbook(
+  estimator: Estimator,
+  samples: Samples,
+  assumptions: Assumptions,
+): Estimate | undefined {
+  const exact = estimate(estimator, samples, assumptions);
+  const plain = estimate(estimator, samples, { ...assumptions, rho: ppm(0) });
+  if (exact === undefined || plain === undefined) return undefined;
+  return { ...plain, error: sum(exact.error, magnitude(minus(exact.correction, plain.correction))) };
 }
 
 const lastReceivedAt = (samples: readonly Sample[]): RawTime => Math.max(...samples.map((s) => s.received)) as RawTime;
