@@ -11,8 +11,8 @@ const groupError = `scalar(quantile(0.5, lockstep_clock_error_seconds unless on 
 /** In seconds. The clocks of a new cluster are this far apart. */
 const maxDrawnDistance = 1;
 /**
- * A restarted node has all the drift since the cluster began, until its first correction. That one point would flatten
- * the other lines for as long as it is in the time range.
+ * A restarted clock can be many seconds from the group until its first correction. That one point would flatten the
+ * other lines for as long as it is in the time range.
  */
 const drawn = `(${errors} unless on (node) (abs(${errors} - ${groupError}) > ${maxDrawnDistance} and on (node) ${uncorrected}))`;
 

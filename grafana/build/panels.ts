@@ -193,6 +193,7 @@ export function numberGrid(spec: PanelSpec): Panel {
   const defaults: Defaults<'stat'> = {
     color: { mode: 'thresholds' },
     thresholds: { mode: 'absolute', steps: [{ color: 'text', value: null }] },
+    decimals: 2,
     noValue: '–',
     mappings: [{ type: 'special', options: { match: 'null+nan', result: { text: '–', color: 'text', index: 0 } } }],
   };
@@ -201,7 +202,7 @@ export function numberGrid(spec: PanelSpec): Panel {
     ...statOptions,
     orientation: 'auto',
     textMode: 'value_and_name',
-    text: { titleSize: 12, valueSize: 15 },
+    text: { titleSize: 12, valueSize: 13 },
     wideLayout: false,
   };
   return {

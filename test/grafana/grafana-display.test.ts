@@ -134,6 +134,12 @@ describe('the home dashboard', () => {
     });
   });
 
+  test('has room for the offsets of ten members and two devices, in three rows of four', () => {
+    expect(widthOf(numbers) / 4).toBeGreaterThanOrEqual(56);
+    // The title and the margin take 48 pixels.
+    expect((38 * numbers.gridPos.h - 48) / 3).toBeGreaterThanOrEqual(44);
+  });
+
   test('gives more than half of the first screen to the graph of offsets and its timeline', () => {
     const { w, y, h } = timeline.gridPos;
     expect((w * (offsets.gridPos.h + h)) / (24 * (y + h))).toBeGreaterThan(0.5);
