@@ -5,7 +5,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { isWindows } from '../../services/common/platform.ts';
-import { releases } from '../helpers/releases.ts';
+import { newestRelease } from '../helpers/releases.ts';
 import { parts } from '../tools/long/parts.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -53,7 +53,7 @@ describe('test:long in a small repository', () => {
     () => {
       const { cwd, write } = createRepository('echo', { 'kubernetes/old.yaml': '', 'bin/npm': '#!/bin/sh' });
       chmodSync(join(cwd, 'bin/npm'), 0o755);
-      execFileSync('git', ['tag', '--no-sign', releases.at(-1).commit], { cwd });
+      execFileSync('git', ['tag', '--no-sign', newestRelease.commit], { cwd });
       function run(...names) {
         const env = { ...process.env, PATH: `${join(cwd, 'bin')}${delimiter}${process.env.PATH}` };
         const out = execFileSync(process.execPath, [runner, ...names], { cwd, env, encoding: 'utf8' });

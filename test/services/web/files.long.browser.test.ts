@@ -182,17 +182,17 @@ it.each([
 );
 
 it('explains a URL of a later version, and leaves it in the address bar', async () => {
-  const page = await open(`${site.url}#run=5.abc&view=lab`);
+  const page = await open(`${site.url}#run=6.abc&view=lab`);
   await page
     .getByRole('alert')
-    .getByText(/format version 5.*Update Lockstep/)
+    .getByText(/format version 6.*Update Lockstep/)
     .waitFor();
   await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
   await showView(page, 'History');
   await expect.poll(() => page.url(), longTimeout).toContain('view=history');
-  expect(page.url()).toContain('run=5.abc');
-  await page.goto(`${site.url}#run=6.abc`);
-  await page.getByRole('alert').getByText('format version 6').waitFor();
+  expect(page.url()).toContain('run=6.abc');
+  await page.goto(`${site.url}#run=7.abc`);
+  await page.getByRole('alert').getByText('format version 7').waitFor();
 });
 
 it('shows why a URL cannot be run above any view, until the error is dismissed', async () => {

@@ -155,7 +155,7 @@ it('says in every view that a simulation has ended, and goes on for another minu
   await note.waitFor({ state: 'detached' });
   await page.getByLabel('Clock algorithm').selectOption('cristian');
   await expect.poll(() => page.getByLabel('Clock algorithm').inputValue()).toBe('cristian');
-  await expect.poll(() => page.url()).toContain('run=4.');
+  await expect.poll(() => page.url()).toContain('run=5.');
 });
 
 async function readStory(page: Page): Promise<string[]> {

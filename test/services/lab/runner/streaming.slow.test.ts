@@ -183,7 +183,7 @@ describe('replay', () => {
     [`{"kind":"x"}\n{`, 'line 2'],
     [`${marked(2)}\n${marked(2)}`, 'a second history'],
     [`{"kind":"x"}\n${marked(3)}`, 'the run record is not valid'],
-    [`${marked(7)}\nanything`, 'Update Lockstep'],
+    [`${marked(8)}\nanything`, 'Update Lockstep'],
   ])('refuses a bad file as the reader does (%#)', async (text, part) => {
     const path = write('h.jsonl', text);
     const { error } = readHistory(text, path);

@@ -54,7 +54,7 @@ it('marks the two events and their chain, and writes a scenario that gives the s
   expect(columnsOf(failure).marks.filter(({ effect }) => /^[AB]: \[/.test(effect))).toHaveLength(2);
   expect(failure.secret.message).not.toMatch(/\d/);
   const file = toScenarioFile(failure.scenario);
-  expect(file).toMatchObject({ lockstep: 6, logical: 'program' });
+  expect(file).toMatchObject({ lockstep: 7, logical: 'program' });
   expect(runProgram(readScenario(file).scenario, launch).run.history).toEqual(failure.run.history);
   expect(simulatorOnlySettings(failure.scenario)).toEqual(['logical']);
 });

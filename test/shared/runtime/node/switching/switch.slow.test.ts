@@ -219,7 +219,7 @@ describe('a switch of the discipline', () => {
       const cluster = new Cluster().requestSwitch({ discipline }).run(20).requestSwitch({ clock: 'cristian' }).run(20);
       expect(members.map((id) => cluster.state(id).setup.discipline)).toEqual(members.map(() => discipline));
       expect(cluster.sim.process(device).state).toMatchObject({
-        discipline,
+        method: { discipline },
         clock: { state: { sync: { status: 'synchronized' } } },
       });
       const frequencies = [1, 2, 3].map((id) => cluster.sim.process(nodeId(id)).reading().frequency);

@@ -103,7 +103,7 @@ describe('a scenario file', () => {
   });
 
   it.each([
-    [{ lockstep: 7 }, /version 7, but this Lockstep reads versions 1 to 6/],
+    [{ lockstep: 8 }, /version 8, but this Lockstep reads versions 1 to 7/],
     [{ lockstep: 3, name: 'x', logical: 'program', clock: 'cristian' }, /remove clock/],
     [{ lockstep: 3, name: 'x', logical: 'program', timeline: ['1s send 1'] }, /two different nodes/],
     [{ lockstep: 3, name: 'x', logical: 'program', timeline: ['1s local 1 2'] }, /unexpected argument/],

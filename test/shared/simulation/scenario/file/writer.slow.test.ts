@@ -70,13 +70,13 @@ describe('the writer of scenario files', () => {
     [6, 'tuning: { berkeley: { firstRound: mean } }', 'mean'],
   ])('writes version %i with %j as the newest, and keeps its first round', (version, tuning, firstRound) => {
     const text = writeScenario(readText(`lockstep: ${version}\nname: mine\n${tuning}`));
-    expect(text).toMatch(/^lockstep: 6\n/);
+    expect(text).toMatch(/^lockstep: 7\n/);
     expect(configOf(readText(text), 'member').berkeley.firstRound).toBe(firstRound);
   });
 
   it('names the settings that a file cannot state', () => {
     const text = writeScenario({ ...bully10Crashed, mutex: { grace: seconds(2) } }, ['first\nsecond']);
-    expect(text).toMatch(/^# first\n# second\nlockstep: 6\n.*# - mutex\.grace\n$/s);
+    expect(text).toMatch(/^# first\n# second\nlockstep: 7\n.*# - mutex\.grace\n$/s);
     expect(readText(text).mutex).toMatchObject({ algorithm: 'central-lease' });
   });
 

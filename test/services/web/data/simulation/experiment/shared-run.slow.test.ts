@@ -96,9 +96,9 @@ it('stores a run that was made longer', async () => {
 });
 
 it('says that a run in a later format needs a later Lockstep', async () => {
-  const error = 'this run has format version 5, but this Lockstep reads versions 1 to 4. Update Lockstep to open it.';
-  expect(await decodeSharedRun('5.abc')).toEqual({ ok: false, error: `Cannot open this URL: ${error}` });
-  expect(readSavedRun('{"format":"lockstep-run","version":5}', 'run.json')).toEqual({
+  const error = 'this run has format version 6, but this Lockstep reads versions 1 to 5. Update Lockstep to open it.';
+  expect(await decodeSharedRun('6.abc')).toEqual({ ok: false, error: `Cannot open this URL: ${error}` });
+  expect(readSavedRun('{"format":"lockstep-run","version":6}', 'run.json')).toEqual({
     ok: false,
     error: `run.json: ${error}`,
   });
