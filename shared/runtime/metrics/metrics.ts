@@ -122,14 +122,14 @@ export const metrics = {
     node_version: 'own',
   }),
 
-  lockstep_clock_error_seconds: gauge(clockNodes, 'Disciplined clock minus true time; positive: this clock is ahead.'),
+  lockstep_clock_error_seconds: gauge(clockNodes, 'Disciplined clock minus true time.'),
   lockstep_clock_offset_from_leader_seconds: gauge(
     clockNodes,
-    "This clock minus the leader's clock, unfinished slews included, as this node estimates it; positive: this clock is ahead. NaN if there is no estimate.",
+    "This clock minus the leader's clock, unfinished slews included, as this node estimates it. NaN if there is no estimate.",
   ),
   lockstep_clock_true_offset_from_leader_seconds: gauge(
     clockNodes,
-    "True value of this clock minus the leader's clock; positive: this clock is ahead. NaN while there is no data from the leader.",
+    "True value of this clock minus the leader's clock. NaN while there is no data from the leader.",
   ),
   lockstep_clock_offset_bound_seconds: gauge(
     clockNodes,
@@ -144,16 +144,12 @@ export const metrics = {
   }),
   lockstep_console_node_state: gauge(
     consoleOnly,
-    'State of the peer as the console shows it: 0 starting, 1 running, 2 paused, 3 unreachable, 4 down.',
+    'State of the peer: 0 starting, 1 running, 2 paused, 3 unreachable, 4 down.',
     { peer: 'peers' },
   ),
-  lockstep_console_node_leads: gauge(
-    consoleOnly,
-    '1 if the member runs and leads, as the console shows it. NaN while it is starting.',
-    {
-      peer: 'members',
-    },
-  ),
+  lockstep_console_node_leads: gauge(consoleOnly, '1 if the member runs and leads. NaN while it is starting.', {
+    peer: 'members',
+  }),
   lockstep_console_last_event_age_seconds: gauge(
     consoleOnly,
     "Time since the last change of a node's state, partition, heal, jump of a clock, switch or restart of the lock. The label describes it. NaN if there was none.",
@@ -161,22 +157,22 @@ export const metrics = {
   ),
   lockstep_console_clock_ahead_seconds: gauge(
     consoleOnly,
-    "The member's clock minus the leader's clock, or minus the mean of all clocks if no node or several nodes lead; positive: the member is ahead. NaN while it is down.",
+    "The member's clock minus the leader's clock, or minus the mean of all clocks if no node or several nodes lead. NaN while it is down.",
     { peer: 'members' },
   ),
   lockstep_console_clock_state: gauge(
     consoleOnly,
-    "Status of the peer's clock as the console shows it: 0 unknown, 1 in sync with its leader, 2 catching up, 3 free-running, 4 disrupted. NaN while the peer is down.",
+    "Status of the peer's clock: 0 unknown, 1 in sync with its leader, 2 catching up, 3 free-running, 4 disrupted. NaN while the peer is down.",
     { peer: 'peers' },
   ),
   lockstep_clock_drift_estimate_ratio: gauge(
     clockNodes,
-    'Estimated rate of the raw clock relative to the leader, minus 1 (0.0001 is 100 ppm fast).',
+    'Estimated rate of the raw clock relative to the leader, minus 1.',
   ),
-  lockstep_clock_frequency_error_ratio: gauge(clockNodes, 'Rate of the raw clock minus 1 (0.0001 is 100 ppm fast).'),
+  lockstep_clock_frequency_error_ratio: gauge(clockNodes, 'Rate of the raw clock minus 1.'),
   lockstep_clock_frequency_correction_ratio: gauge(
     clockNodes,
-    'Frequency correction: how much faster the disciplined clock runs than the raw clock, without slewing (0.0001 is 100 ppm).',
+    'Frequency correction: how much faster the disciplined clock runs than the raw clock, without slewing.',
   ),
   lockstep_clock_correction_pending_seconds: gauge(
     clockNodes,
@@ -196,18 +192,12 @@ export const metrics = {
     consoleOnly,
     "Largest difference between two members' disciplined clocks, at one instant. NaN while fewer than two are up.",
   ),
-  lockstep_clock_period_seconds: gauge(consoleOnly, 'The period T: the time between two rounds or readings.'),
-  lockstep_clock_drift_per_period_seconds: gauge(
-    consoleOnly,
-    '2ρT: how far two clocks within the assumed drift ρ can move apart in one period.',
-  ),
-  lockstep_clock_in_sync_limit_seconds: gauge(
-    consoleOnly,
-    'Largest difference between clocks that are in sync: 4ρT, and at least 10 ms.',
-  ),
+  lockstep_clock_period_seconds: gauge(consoleOnly, 'Time T between rounds or readings.'),
+  lockstep_clock_drift_per_period_seconds: gauge(consoleOnly, '2ρT, where ρ is the assumed drift.'),
+  lockstep_clock_in_sync_limit_seconds: gauge(consoleOnly, 'In-sync limit: 4ρT, and at least 10 ms.'),
   lockstep_console_clock_correction: gauge(
     consoleOnly,
-    "What the members' clock algorithm corrects: 0 nothing, because it is stopped, 1 the time, 2 also the rate. NaN while no member runs.",
+    'What the algorithm corrects: 0 nothing (stopped), 1 the time, 2 also the rate. NaN without members.',
     { algorithm: 'clock' },
   ),
 
@@ -259,7 +249,7 @@ export const metrics = {
   ),
   lockstep_peer_offset_seconds: gauge(
     clockNodes,
-    'Clock of the peer, a member, minus this clock, as last read; positive: the peer is ahead. NaN if there is no reading.',
+    'Clock of the peer, a member, minus this clock, as last read. NaN if there is no reading.',
     { peer: 'members' },
   ),
   lockstep_peer_round_trip_seconds: gauge(
@@ -343,7 +333,7 @@ export const metrics = {
 
   lockstep_suspicions_total: counter(
     members,
-    'Peers that this node began to suspect: they were silent for too long, or could not be reached.',
+    'Peers that this node began to suspect, because they were silent or unreachable.',
     {
       why: ['missed', 'unreachable'],
     },
@@ -369,7 +359,7 @@ export const metrics = {
   ),
   lockstep_mutex_incidents_total: counter(
     members,
-    'Unusual lock events: a wait for a suspected node (blocked), a resent message (recovered), a node passed over (skipped), a lease that expired in the critical section (lapsed), a revoked grant (reclaimed), a new token (regenerated), a rejected write (fenced), an abandoned write (unwritten).',
+    'A wait for a suspected node (blocked), a resent message (recovered), a node passed over (skipped), a lease that expired in the critical section (lapsed), a revoked grant (reclaimed), a new token (regenerated), a rejected write (fenced), an abandoned write (unwritten).',
     { what: incidents },
   ),
   lockstep_mutex_overlaps_total: counter(consoleOnly, 'Critical sections that overlapped another in true time.'),
@@ -386,14 +376,14 @@ export const metrics = {
 
   lockstep_faults_active: gauge(
     allNodes,
-    'Number of active faults in this node, by kind. Configured settings are not counted, except message loss.',
+    'Active faults in this node, by kind. Configured settings are not counted, except message loss.',
     {
       kind: faults,
     },
   ),
   lockstep_console_faults_active: gauge(
     consoleOnly,
-    'Number of active faults that were injected through the console, by command. It includes partitions and other link faults.',
+    'Active faults that were injected through the console, by command. It includes partitions and other link faults.',
     { kind: lastingFaults },
   ),
   lockstep_clock_faults_total: counter(
@@ -418,7 +408,7 @@ export const metrics = {
   lockstep_console_frames_dropped_total: counter(consoleOnly, 'Frames not sent to slow browsers.'),
   lockstep_console_events_unreadable_total: counter(
     consoleOnly,
-    'Node events that were ignored because they do not match the schema of their kind.',
+    'Node events that were ignored because they do not match their schema.',
   ),
 } as const satisfies Readonly<Record<string, Metric>>;
 
