@@ -242,9 +242,8 @@ beforeAll(async () => {
   recorder = setInterval(() => history.push({ at: now(), state: latest() }), 200);
   prometheus = prometheusAt(here.prometheus);
   await waitForLeader('master');
-  // The narrower bound exists only after some exchanges.
-  const steady = () => prometheus.query('lockstep_rule_verdict{rule="clock.steady"} == 1');
-  await eventually('clock.steady has a verdict', 60 * SECOND, steady, (found) => found.length > 0);
+  const convergence = () => prometheus.query('lockstep_rule_verdict{rule="clock.convergence"} == 1');
+  await eventually('clock.convergence has a verdict', 60 * SECOND, convergence, (found) => found.length > 0);
   began = now();
   token =
     [...(await here.compose('logs', '--no-log-prefix', 'console')).matchAll(/#token=([0-9a-f]{32})/g)].at(-1)?.[1] ??
@@ -498,7 +497,8 @@ describe('after the run', () => {
     expect(counts.length).toBe(NODES.length + counts.filter(({ metric }) => !NODES.includes(metric.node ?? '')).length);
     for (const { metric, values } of counts) {
       const sizes = new Set(values.map(([, size]) => size));
-      expect(Math.max(...sizes), metric.node).toBeLessThan(300);
+      // The console also has four series for the settings and limits of the clocks.
+      expect(Math.max(...sizes), metric.node).toBeLessThan(metric.node === 'console' ? 304 : 300);
       expect([...sizes], metric.node).toHaveLength(1);
     }
   });
