@@ -172,22 +172,18 @@ export const metrics = {
   lockstep_clock_frequency_error_ratio: gauge(clockNodes, 'Rate of the raw clock minus 1.'),
   lockstep_clock_frequency_correction_ratio: gauge(
     clockNodes,
-    'Frequency correction: how much faster the disciplined clock runs than the raw clock, without slewing.',
+    'How much faster the disciplined clock runs than the raw clock, without slewing.',
   ),
   lockstep_clock_correction_pending_seconds: gauge(
     clockNodes,
-    'Part of the correction that slewing has not applied yet; positive: forward.',
+    'Correction that slewing has not applied yet; positive: forward.',
   ),
   lockstep_clock_slewed_seconds_total: counter(clockNodes, 'Time corrected by slewing.', {
     direction: ['forward', 'backward'],
   }),
-  lockstep_clock_steps_total: counter(
-    clockNodes,
-    'Corrections applied as one step. Injected jumps are counted in lockstep_clock_faults_total.',
-    {
-      direction: ['forward', 'backward'],
-    },
-  ),
+  lockstep_clock_steps_total: counter(clockNodes, 'Corrections applied as one step, without injected jumps.', {
+    direction: ['forward', 'backward'],
+  }),
   lockstep_clock_spread_seconds: gauge(
     consoleOnly,
     "Largest difference between two members' disciplined clocks, at one instant. NaN while fewer than two are up.",
@@ -383,12 +379,12 @@ export const metrics = {
   ),
   lockstep_console_faults_active: gauge(
     consoleOnly,
-    'Active faults that were injected through the console, by command. It includes partitions and other link faults.',
+    'Active faults injected through the console, by command, including link faults.',
     { kind: lastingFaults },
   ),
   lockstep_clock_faults_total: counter(
     allNodes,
-    'Faults injected into the raw clock, by kind. A step here is an injected jump; corrections are counted in lockstep_clock_steps_total.',
+    'Faults injected into the raw clock, by kind. A step here is an injected jump, not a correction.',
     { kind: clockFaults },
   ),
 
