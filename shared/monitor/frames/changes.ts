@@ -127,6 +127,10 @@ function listSwitchedParts(change: Change): readonly SwitchedPart[] {
   );
 }
 
+/** A restart of the lock is such a switch. */
+export const isEmptySwitch = (change: Change): boolean =>
+  change.kind === 'switched' && listSwitchedParts(change).length === 0;
+
 /** Every discipline but `offset` corrects the rate. */
 function rateCorrectionSwitchOf({ events: [event], before }: Change): 'on' | 'off' | undefined {
   if (event?.kind === 'node.switched' && event.discipline === 'offset') return 'off';
@@ -154,7 +158,7 @@ function labelSwitch(change: Change): string {
   if (parts.length === 0)
     return event.generation === event.number ? 'The lock was restarted' : 'A switch changed nothing';
   const labels: Partial<Record<SwitchedPart, string>> = {
-    clock: `Switch to ${titleOf(event.clock)}`,
+    clock: titleOf(event.clock),
     ...(rateCorrection && { discipline: `Rate correction ${rateCorrection}` }),
     period: `Period ${titleOfChoice(event.period)}`,
     sync: `Sync ${syncSwitchOf(change) === 'off' ? 'stopped' : 'resumed'}`,

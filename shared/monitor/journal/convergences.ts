@@ -183,11 +183,8 @@ export class ConvergenceCutter implements Cutter {
     } else if (returned.length > 0) {
       const backUs = Math.min(atUs, ...returned.map((id) => this.#past.bars.bars(id, 'up').at(-1)?.fromUs ?? atUs));
       this.#begin(isFirstStart ? 'join' : 'restart', returned, sample, findChange(returned), backUs);
-    } else if (
-      !episode.isOver &&
-      journal.changes.every(({ id, fromUs }) => fromUs <= episode.fromUs || id === episode.cause?.id)
-    )
-      // Clocks that still slew can cross the limit again before the next round.
+    } else if (!episode.isOver && journal.changes.every(({ fromUs }) => fromUs <= episode.toUs))
+      // Clocks near the limit can cross it again with each round.
       this.#extend(episode, previous, sample);
     else this.#beginDrift(episode, sample);
   }

@@ -41,5 +41,5 @@ export function formatterFor(unitUs: number, unit: 'ms' | 's' = 'ms') {
     if (name !== 'mean') return `${name} of ${terms.map(number).join(', ')} ${result}`;
     return `mean = (${terms.map(operand).join(' + ')}) / ${terms.length} = ${number(sumOf(terms))} / ${terms.length} ${result}`;
   }
-  return { round, number, operand, ms, signed, roundAverage, average };
+  return { unit, round, number, operand, ms, signed, roundAverage, average };
 }

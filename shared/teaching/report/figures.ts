@@ -66,6 +66,6 @@ export const drawCloseUps = ({ curve, cast, startUs }: ReportedRun): readonly Fi
 export function drawOffsets(run: ReportedRun): Figure | undefined {
   const chart = chartOfRun(run, run.cast, run.startUs);
   if (chart === undefined) return undefined;
-  const svg = drawChart(chart, { width: chartWidth, height: 380, colour });
+  const svg = drawChart(chart, { width: chartWidth, height: 400, colour, maxMarkRows: 6 });
   return { svg, text: '', note: [chartCaption, ...chart.omissions].join(' ') };
 }

@@ -237,7 +237,7 @@ function roundRules(run, event, steps) {
       isCounted(termsIn(list, unit)) &&
       isResult(name, termsIn(list, unit), sign, text) &&
       isAverage(name, amountOf(text)),
-    [`^(${names}): @ \\+ @ / 2 − @ = #(?: ≈ #)?$`]: (name, reported, roundTrip, own, exact, rounded = exact) => {
+    [`^(${names}): @ \\+ @ / 2 − @(?: = #)?(?: ≈ #)?$`]: (name, reported, roundTrip, own, exact, rounded = exact) => {
       const [shortest] = exchangesWith(name);
       const us = termOf(reported) + termOf(roundTrip) / 2 - termOf(own);
       const areRecorded =
@@ -245,7 +245,7 @@ function roundRules(run, event, steps) {
         [roundTrip, own].every((text) => isNear(termOf(text), shortest.ownUs, 15));
       return (
         areRecorded &&
-        amountOf(exact) === us &&
+        (exact === undefined || amountOf(exact) === us) &&
         amountOf(rounded) === roundTo(us, unitUs) &&
         note(name, amountOf(rounded))
       );

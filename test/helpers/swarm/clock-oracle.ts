@@ -171,8 +171,8 @@ function roundOracle(run, event, { untilUs, limits }) {
     // `test/helpers/sim/calculator.ts` compares these numbers with the messages.
     [`Times count from when ${leader} sent the POLL, .*|offset = reported time .*|Each member has reported its time`]:
       always,
-    [`(\\w+): \\S+ \\+ \\S+ / 2 − \\S+ = (${amount})(?: ≈ ${amount})?`]: (name, text) =>
-      isNear(text, clockOf(name).offset, 15),
+    [`(\\w+): \\S+ \\+ \\S+ / 2 − \\S+(?: = ${amount})? [=≈] (${amount})`]: (name, text) =>
+      isNear(text, clockOf(name).offset, unitUs / 2),
     'Its own offset is 0': () => Math.abs(voteUs) <= unitUs / 2,
     [`${leader} is a new leader, so it counts as the group’s time, (${amount}), not as 0`]: isVote,
     [`group’s time = median of .* (${amount})`]: isVote,

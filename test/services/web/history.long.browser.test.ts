@@ -39,7 +39,9 @@ it('a late viewer opens each episode in its picture and in Step through, after t
   const { episodes, changes } = lab.monitor.journal;
   const headlines = viewer.locator('.journal .headline');
   await expect.poll(() => headlines.count()).toBe(episodes.length);
-  expect(await viewer.locator('.journal .change').count()).toBe(changes.length);
+  expect(await viewer.locator('.journal .change').count()).toBe(
+    changes.filter(({ kind }) => kind !== 'switched').length,
+  );
   expect(episodes.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['convergence', 'election', 'partition']));
   for (const headline of await headlines.all()) {
     await headline.click();

@@ -29,8 +29,10 @@ export function JournalList({ kinds }: { readonly kinds?: readonly string[] }) {
   const { journal, hello } = store;
   const cast = useMemo(() => castOf(hello.value?.cluster ?? []), [hello.value]);
   const { episodes, changes, droppedEpisodes, droppedChanges } = journal;
+  // The headline of a switch is the sentence of its change.
+  const toldIds = new Set(episodes.flatMap((episode) => (episode.kind === 'switch' ? episode.cause.id : [])));
   // A change comes before the episode that it causes in the same instant.
-  const entries = [...changes, ...episodes]
+  const entries = [...changes.filter(({ id }) => !toldIds.has(id)), ...episodes]
     .filter((entry) => kinds?.includes(entry.kind) ?? true)
     .sort((a, b) => a.fromUs - b.fromUs);
   const count = usePlayhead(() => {

@@ -2,7 +2,7 @@
 
 import { formatAll } from '../../../core/text/plural.ts';
 import { niceStep } from '../../../simulation/diagram/scale.ts';
-import { describeChange } from '../../frames/changes.ts';
+import { describeChange, isEmptySwitch } from '../../frames/changes.ts';
 import type { Change, ClockSample, ClockStart, Convergence, JournalPart } from '../../journal/episodes.ts';
 import type { ChartLabel, ChartLine, ChartPicture } from '../pictures.ts';
 import type { Cast } from '../story.ts';
@@ -117,7 +117,7 @@ export function chartOfRun(
   startUs = 0,
 ): (ChartPicture & { readonly omissions: readonly string[] }) | undefined {
   const { samples, omissions } = omitFarReturns(samplesOfRun(journal), journal.episodes, cast);
-  const changes = journal.changes.filter(({ kind }, i) => kind !== 'started' || i > 0);
+  const changes = journal.changes.filter((change, i) => (change.kind !== 'started' || i > 0) && !isEmptySwitch(change));
   const { starts = [] } = journal.episodes.find((episode) => episode.kind === 'convergence') ?? {};
   if (samples.length === 0) return undefined;
   return { ...chartOf({ fromUs: startUs, samples, starts }, 'start', changes, cast), omissions };

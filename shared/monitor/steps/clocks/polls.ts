@@ -37,8 +37,11 @@ export function workOutOffsets(
       const isSafe = formatter.round(fine.round(us)) === formatter.round(us);
       const offsetUs = isSafe ? fine.round(us) : fine.round(us) - Math.sign(us) * fineUnitUs;
       const roundTrip = fine.number(2 * halfUs);
-      const rounded = formatter.signed(us) === fine.signed(offsetUs) ? '' : ` ≈ ${formatter.signed(us)}`;
-      return `${nameOf(id)}: ${fine.number(offsetUs + halfUs)} + ${roundTrip} / 2 − ${roundTrip} = ${fine.signed(offsetUs)}${rounded}`;
+      const terms = `${fine.number(offsetUs + halfUs)} + ${roundTrip} / 2 − ${roundTrip}`;
+      const exact = fine.signed(offsetUs);
+      const result = formatter.signed(us);
+      if (result === exact) return `${nameOf(id)}: ${terms} = ${result}`;
+      return `${nameOf(id)}: ${terms}${formatter.unit === fine.unit ? '' : ` = ${exact}`} ≈ ${result}`;
     });
   return {
     working: ['offset = reported time + RTT / 2 − own time', ...lines],

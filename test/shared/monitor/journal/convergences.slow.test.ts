@@ -43,6 +43,18 @@ it('has an episode for a jump that stays within the limit of a long period', () 
   expect(tell(['14s switch period=60s', '20s step kmc 500ms'], 25).at(-1)).toMatch(/apart after kmc’s clock jumped$/);
 });
 
+it('makes one episode of clocks that part in a partition, although their teeth cross the limit', () => {
+  const edits = ['14s partition mit,sols/kmc,tapmi,master,mobile,laptop', '16s switch election=ring', '44s heal'];
+  expect(
+    tell(edits, 52)
+      .slice(1)
+      .filter((text) => text.startsWith('The clocks')),
+  ).toEqual([
+    expect.stringMatching(/apart during the partition$/),
+    expect.stringMatching(/when the network was healed; they were within 200 ms after \d round/),
+  ]);
+});
+
 it('tells that the clocks part while the synchronisation is stopped, and meet after it is resumed', () => {
   expect(tell(['15s switch sync=off', '35s switch sync=on', '56s switch rate-correction=on'], 60).slice(1)).toEqual([
     expect.stringContaining('the synchronisation off'),
