@@ -272,7 +272,7 @@ function exchangeRules(run, event, steps) {
   const { marks } = steps[0].picture;
   const sample = samples.findLast(({ trueUs }) => trueUs === marks[2].atUs);
   const recorded = { T0: sample.clockUs - sample.roundTrip, Ts: sample.server, T1: sample.clockUs };
-  const result = () => notes.adjustment - (notes.slew ?? 0) + (notes.drift ?? 0);
+  const result = () => notes.adjustment - (notes.slew ?? 0);
   return {
     ...fitRules(run, event, steps, student, () => event.by, 10),
     // The three readings count from one whole second.
@@ -302,11 +302,6 @@ function exchangeRules(run, event, steps) {
       termOf(adjustment) === notes.adjustment &&
       isNear(termOf(slew), pendingAt(lineAt(run, event.node, sample.trueUs - 1), sample.trueUs), 2_500) &&
       note('slew', termOf(slew)) &&
-      amountOf(text) === result(),
-    'plus ρ × RTT for drift = @ \\+ @ = #$': (before, drift, text) =>
-      termOf(before) === notes.adjustment - (notes.slew ?? 0) &&
-      termOf(drift) === roundTo((notes.RTT * run.clockSettings.cristian.rho) / 1e6, 10) &&
-      note('drift', termOf(drift)) &&
       amountOf(text) === result(),
     'appeared to be #(?: \\(#\\))? (ahead of|behind)': (text, long, side) =>
       amountOf(text) === (side === 'behind' ? notes.adjustment : -notes.adjustment) &&

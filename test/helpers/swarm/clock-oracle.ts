@@ -293,7 +293,6 @@ function exchangeOracle(run, event, picture) {
       const pendingUs = pendingAt(line, sample.trueUs);
       return isNear(text, byUs - pendingUs, 2_000);
     },
-    [`plus ρ × RTT for drift = .* = (${amount})`]: (text) => isNear(text, event.by, 20 + roundTripUs / 1_000),
     [`${client} adjusted its clock by (${amount})`]: (text) => isNear(text, event.by, 20 + roundTripUs / 1_000),
     [`${client} does not rely on this result, but (fits a line|combines) .*`]: (method) =>
       (method === 'combines') !== own.some((e) => e.kind === 'clock.fitted' && e.trueUs === event.trueUs),

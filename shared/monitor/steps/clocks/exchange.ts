@@ -1,7 +1,5 @@
 /** The exchange that counts in a reading of Cristian's algorithm: first the textbook's arithmetic, then what the node did. */
 
-import { rhoOnOwnClock } from '../../../algorithms/clocks/sync-state.ts';
-import { ppm } from '../../../core/time.ts';
 import { formatterFor, noteMinutes } from '../arithmetic.ts';
 import { arrowOf } from '../arrows.ts';
 import { type DiagramPicture, markAt } from '../pictures.ts';
@@ -27,27 +25,25 @@ export function explainExchange(correction: CorrectionOf<'exchange'>, cast: Cast
   const newTimeUs = t + roundTripUs / 2;
   const textbookUs = newTimeUs - t1;
 
-  // The client also allows for drift during the round trip. With a real quartz, that is a few microseconds.
-  const allowanceUs = (sample.roundTrip * rhoOnOwnClock(ppm(limits.rhoPpm))) / 1e6;
-  const driftUs = fit === undefined && limits.drifts === 'large' ? round((roundTripUs * limits.rhoPpm) / 1e6) : 0;
-  const toleranceUs = maxRoundingUs + Math.abs(allowanceUs - driftUs);
+  // The paper's formula also allows for drift during the round trip. With large drifts, a client leaves that out.
+  const allowanceUs = (sample.roundTrip * limits.rhoPpm) / 1e6;
+  const leftOutUs = limits.drifts === 'large' ? allowanceUs : 0;
+  const toleranceUs = maxRoundingUs + 2 * (allowanceUs - leftOutUs);
   // The client adjusts its target clock, which already includes the rest of its slew.
-  const restUs = textbookUs + driftUs - round(aloneUs ?? textbookUs + driftUs);
+  const restUs = aloneUs === null ? 0 : textbookUs - round(aloneUs - leftOutUs);
   const blurUs = allowanceUs + (2 * limits.rhoPpm * (event.trueUs - sample.trueUs)) / 1e6;
   const isSlewing =
     fit === undefined
       ? Math.abs(restUs) > toleranceUs
       : Math.abs(restUs) > fittedSlew.minUs && blurUs <= fittedSlew.maxBlurUs;
   const slewUs = !isSlewing ? 0 : fit === undefined ? restUs : formatterFor(fittedSlew.unitUs).round(restUs);
-  const resultUs = textbookUs - slewUs + driftUs;
-  const slewLine = `minus the unfinished slew = ${number(textbookUs)} − ${operand(slewUs)} = ${signed(textbookUs - slewUs)}`;
-  const driftLine = `plus ρ × RTT for drift = ${number(textbookUs - slewUs)} + ${number(driftUs)} = ${signed(resultUs)}`;
+  const resultUs = textbookUs - slewUs;
+  const slewLine = `minus the unfinished slew = ${number(textbookUs)} − ${operand(slewUs)} = ${signed(resultUs)}`;
   const working = [
     `RTT = T1 − T0 = ${number(t1)} − ${number(t0)} = ${ms(roundTripUs)}`,
     `new time = Ts + RTT / 2 = ${number(t)} + ${number(roundTripUs)} / 2 = ${ms(newTimeUs)}`,
     `adjustment from this exchange = new time − T1 = ${number(newTimeUs)} − ${number(t1)} = ${signed(textbookUs)}`,
     ...(slewUs === 0 ? [] : [slewLine]),
-    ...(driftUs === 0 ? [] : [driftLine]),
   ];
 
   // A page may lack the messages. The three readings then only keep their order.

@@ -52,6 +52,8 @@ it.each([1, 2])('gives every reading of the default cluster by its formula, with
     spanS: 25,
   });
   const readings = storiesOf(run);
+  for (const { event, sample, text } of readings.filter((one) => !one.text.includes('unfinished slew')))
+    expect(Math.abs(sample.server + sample.roundTrip / 2 - sample.clockUs - event.by), text).toBeLessThanOrEqual(20);
   expect(readings).toHaveLength(run.history.filter(({ kind }) => kind === 'cristian.compared').length);
   expect(readings.filter(({ text }) => !text.includes('adjusted its clock') || text.includes('does not rely'))).toEqual(
     [],
