@@ -15,7 +15,7 @@ import { clockNodes, eventually, inStep, json, named, report, since } from '../h
 import { dashboards, findShapeError, panelQueries, prometheusAt } from '../helpers/e2e/prometheus.ts';
 import { blocksOf, openTerminal, root, type Terminal } from '../helpers/kubernetes/manual.ts';
 import { ownPrometheus } from '../helpers/kubernetes/own-prometheus.ts';
-import { releases } from '../helpers/releases.ts';
+import { newestRelease } from '../helpers/releases.ts';
 
 /** A pod has half a core at most, and a node that restarts on a busy machine needs many seconds. */
 const settleMs = 120_000;
@@ -343,7 +343,7 @@ test('no console has reported a bug', async () => {
 
 // The server refuses a change of an immutable field in either direction.
 test('no immutable field differs from the manifests of the newest release', async () => {
-  await terminal.run(`mkdir released; git -C '${root}' archive ${releases.at(-1).commit} kubernetes | tar -x -C released
+  await terminal.run(`mkdir released; git -C '${root}' archive ${newestRelease.commit} kubernetes | tar -x -C released
     cp kubernetes/base/cluster.key released/kubernetes/base
     kubectl apply --dry-run=server -k released/kubernetes/base`);
 });
