@@ -9,7 +9,6 @@ import { type ClockLimits, minInSyncUs } from './clock-limits.ts';
 import type { ClockRecord } from './clock-record.ts';
 import type { Slew } from './oracle.ts';
 
-export const maxInSyncUs: number = minInSyncUs;
 /** The drift of a frozen clock, in ppm. */
 export const frozenPpm = -1_000_000;
 

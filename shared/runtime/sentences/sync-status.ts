@@ -26,7 +26,7 @@ interface ShownCluster {
   readonly clockLimits: Pick<ClockLimits, 'inSyncUs'>;
 }
 
-export const isFar = (offsetUs: number | null, inSyncUs: number = minInSyncUs): boolean =>
+export const isFar = (offsetUs: number | null, inSyncUs: number): boolean =>
   offsetUs !== null && Math.abs(offsetUs) > inSyncUs;
 
 /** A clock that is far off is `catching-up` if its node knows that, and `unknown` until then. */
