@@ -1,5 +1,5 @@
 import { prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
-import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
+import { homeScenario, homeScenarios } from '../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
 import { Store } from '../../../services/web/data/state/store.ts';
 import { readScenarioText } from '../swarm/chapter-scenario.ts';
@@ -21,3 +21,8 @@ export function storeAfterFile(text) {
   const scenario = readScenarioText(text);
   return storeAfter(scenario.span / 1e6, [], {}, scenario);
 }
+
+const withRealDrifts = homeScenarios.find(({ name }) => name === 'compose-cluster');
+
+/** The same for the default cluster with real drifts, whose clocks stay within a few milliseconds. */
+export const storeWithRealDrifts = (untilS, edits = [], more = {}) => storeAfter(untilS, edits, more, withRealDrifts);

@@ -6,12 +6,12 @@ import { describeLastRejoin } from '../../../../shared/monitor/frames/changes.ts
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { explainCorrection } from '../../../../shared/monitor/steps/clocks/explain.ts';
 import { toWebSentence } from '../../../../shared/monitor/steps/event-sentences.ts';
-import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
+import { storeWithRealDrifts } from '../../../helpers/browser/simulated-store.ts';
 
 describe.each(['bully', 'ring'])('a restart under %s', (election) => {
   it('is said to have held no election only while that is true', () => {
     const edits = ['5s kill mit 2s', '10s elect mit', '14s kill master 2s', '20s kill kmc 2s', '20s kill mit 2s'];
-    const { store, nameOf } = storeAfter(25, edits, { instead: { election } });
+    const { store, nameOf } = storeWithRealDrifts(25, edits, { instead: { election } });
     expect([4, 6, 9, 13, 19, 25].map((atS) => describeLastRejoin(store.journal, atS * 1e6, nameOf))).toEqual([
       undefined,
       undefined,
@@ -26,7 +26,7 @@ describe.each(['bully', 'ring'])('a restart under %s', (election) => {
 const restarts = ['8s kill master', '10s kill mit', '12s restart mit', '28s restart master'];
 
 describe('a leader that returns after a member', () => {
-  const { store, nameOf } = storeAfter(40, restarts);
+  const { store, nameOf } = storeWithRealDrifts(40, restarts);
   const round = store.events
     .between(28e6, 40e6)
     .find(({ kind, node }) => kind === 'berkeley.round-finished' && node === 5);
@@ -45,8 +45,8 @@ describe('a leader that returns after a member', () => {
 });
 
 it('says that a restarted time server took the time of the other members', () => {
-  const { store, state } = storeAfter(34, restarts, { instead: { clock: 'cristian' } });
-  const { store: other } = storeAfter(20, ['5s step master 200ms', '12s kill master 2s'], {
+  const { store, state } = storeWithRealDrifts(34, restarts, { instead: { clock: 'cristian' } });
+  const { store: other } = storeWithRealDrifts(20, ['5s step master 200ms', '12s kill master 2s'], {
     instead: { clock: 'cristian' },
   });
   expect(findMainCorrection(store, 'cristian', 34e6).correction.kind).toBe('exchange');

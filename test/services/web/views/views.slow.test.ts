@@ -7,6 +7,7 @@ import { stepCommand } from '../../../../services/web/data/control/commands.ts';
 import {
   correctionAt,
   findDecision,
+  findMainCorrection,
   followsUnfinishedSlew,
   isZeroRound,
 } from '../../../../services/web/views/clocks/corrections.ts';
@@ -15,11 +16,11 @@ import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { explainCorrection } from '../../../../shared/monitor/steps/clocks/explain.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement } from '../../../../shared/runtime/sentences/clock-agreement.ts';
-import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
+import { storeWithRealDrifts } from '../../../helpers/browser/simulated-store.ts';
 
 const plain = (text) => text.replaceAll('\u00a0', ' ');
 
-const runUntil = (untilS, edits, instead = {}) => storeAfter(untilS, edits, { instead });
+const runUntil = (untilS, edits, instead = {}) => storeWithRealDrifts(untilS, edits, { instead });
 
 describe('the Clocks view', () => {
   function explainAt({ store }, algorithm, atS, options = {}) {
@@ -88,10 +89,11 @@ describe('the Clocks view', () => {
   });
 
   it.each([9, 9.5, 10, 10.5])('gives a client that jumped ahead at %s s a negative adjustment', (atS) => {
-    const run = runUntil(14, [`${atS}s step kmc 500ms`], { clock: 'cristian' });
-    const { outcome, working } = explainAt(run, 'cristian', 14);
+    const { store, state } = runUntil(14, [`${atS}s step kmc 500ms`], { clock: 'cristian' });
+    const { correction } = findMainCorrection(store, 'cristian', 14e6);
+    const { outcome, working } = explainCorrection(correction, castOf(state.nodes));
     expect(plain(outcome)).toMatch(/^kmc appeared to be (49\d|50\d).* ahead of master/);
-    expect(plain(outcome)).toContain(working[2].split(' = −').at(-1));
+    expect(plain(outcome)).toContain(plain(working[2]).split(' = −').at(-1));
     for (const line of working.slice(2)) expect(line).toMatch(/adjust.* −(49\d|50\d)/);
   });
 
@@ -171,7 +173,7 @@ describe('the Clocks view', () => {
       .store.events.between(9e6, 12e6)
       .find(({ kind, node }) => kind === 'cristian.read' && node === 1);
     const run = runUntil(15, [`${trueUs - 20_000}us step kmc 500ms`], { clock: 'cristian' });
-    expect(findDecision(run.store, run.state, 'cristian', run.nowUs).sizeUs).toBeGreaterThan(490_000);
+    expect(findMainCorrection(run.store, 'cristian', run.nowUs).correction.sizeUs).toBeGreaterThan(490_000);
   });
 
   it('does not return to the correction of an earlier jump', () => {
