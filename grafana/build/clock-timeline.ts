@@ -69,7 +69,7 @@ export const clockTimeline = timeline({
   id: 36,
   title: 'Which algorithm ran, who led, and who was not running',
   description:
-    'A node has a row if it led or did not run in this time range. A gap means that the console did not answer. A candidate waits for the result of an election. The last row shows partitions and other link faults that were injected with `lockstep` or the web UI.',
+    'A node has a row if it led or did not run in this time range. A gap means that the node was starting, or that the console did not answer. A candidate waits for the result of an election. The last row shows partitions and other link faults that were injected with `lockstep` or the web UI.',
   queries: [
     { expr: algorithmRow, legend: 'algorithm' },
     { expr: nodeRows, legend: '{{node}}' },
