@@ -153,8 +153,8 @@ it('says in every view that a simulation has ended, and goes on for another minu
   await showView(page, 'Clocks');
   await button(page, 'Simulate one more minute').click();
   await note.waitFor({ state: 'detached' });
-  await page.getByLabel('Clock algorithm').selectOption('cristian');
-  await expect.poll(() => page.getByLabel('Clock algorithm').inputValue()).toBe('cristian');
+  await page.getByLabel('Clock algorithm', { exact: true }).selectOption('cristian');
+  await expect.poll(() => page.getByLabel('Clock algorithm', { exact: true }).inputValue()).toBe('cristian');
   await expect.poll(() => page.url()).toContain('run=5.');
 });
 
