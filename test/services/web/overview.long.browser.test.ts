@@ -71,7 +71,7 @@ it('says that a restarted member held no election, also in History', async () =>
   ];
   const { page } = await visit({ timeline }, 15);
   const rejoin = 'mit found a higher leader, master, so no election was needed';
-  await page.getByText(rejoin).waitFor();
+  await page.locator('p', { hasText: rejoin }).waitFor();
   await expectOneScreen(page);
   await showView(page, 'History');
   await page.locator('.journal .change', { hasText: rejoin }).waitFor();

@@ -55,7 +55,7 @@ function piecesOf(samples: readonly CurveSample[], column: number): Curve['piece
   return pieces;
 }
 
-export function lastMinuteOf(store: Pick<Store, 'curves' | 'hello'>, toUs: number): LastMinute {
+export function lastMinuteOf(store: Pick<Store, 'curves' | 'hello' | 'journal'>, toUs: number): LastMinute {
   const cluster = store.hello.peek()?.cluster ?? [];
   const samples = store.curves.between(toUs - minuteUs, toUs);
   const curves = cluster
@@ -66,8 +66,10 @@ export function lastMinuteOf(store: Pick<Store, 'curves' | 'hello'>, toUs: numbe
     const errorsUs = members.map((column) => points[column]?.errorUs ?? null).filter((us) => us !== null);
     return errorsUs.length < 2 ? [] : { atUs, us: spreadOf(errorsUs) };
   });
+  // The nodes can start before the console takes its first sample.
+  const changeUs = store.journal.changes.find(({ fromUs }) => fromUs >= toUs - minuteUs)?.fromUs ?? toUs;
   // A second's margin, so that the span does not tremble with the times of the samples.
-  const knownUs = toUs - (samples[0]?.atUs ?? toUs) + 1e6;
+  const knownUs = toUs - Math.min(changeUs, samples[0]?.atUs ?? toUs) + 1e6;
   return { fromUs: toUs - Math.min(minuteUs, Math.max(minSpanUs, knownUs)), toUs, curves, spreads };
 }
 

@@ -110,6 +110,12 @@ describe('the lines', () => {
   });
 });
 
+it('marks a start that came before the first sample', () => {
+  const { store, minute } = run(20)(20);
+  const late = { ...store, curves: { between: (_, toUs) => store.curves.between(5e6, toUs) } };
+  expect(lastMinuteOf(late, minute.toUs).fromUs).toBeLessThan(store.journal.changes[0].fromUs);
+});
+
 it('labels each command, and no label covers another', () => {
   const commands = {
     '62s kill master': 'master crashed',
