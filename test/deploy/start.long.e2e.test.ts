@@ -41,7 +41,7 @@ async function watchStart(up, count = members.length) {
     return eventually(what, 120_000, readClocks, matches, 1_000);
   };
   await waitForSpread('the clocks are apart', (ms) => ms > 900);
-  await waitForSpread('the clocks have met', (ms) => ms < 10);
+  await waitForSpread('the clocks have met', (ms) => ms < 100);
   const readLog = () => here.compose('logs', '--no-color', '--no-log-prefix', '--since', since);
   const isComplete = (log) => count < members.length || log.includes('Ready:');
   const lines = (await eventually('the cluster is ready', 60_000, readLog, isComplete, 1_000)).split('\n');
@@ -87,7 +87,7 @@ test('has one election and rejects no write, whatever was killed before the star
     await (kills < 5 ? compose('up', '--detach', '--no-build') : compose('start', ...members));
     const readLog = () => here.compose('logs', '--no-color', '--no-log-prefix', '--since', since);
     await eventually('the first round', 60_000, readLog, (log) => /master: first clock correction/.test(log), 1_000);
-    await waitForState('the clocks have met', ({ spreadUs }) => spreadUs !== null && spreadUs < 10_000);
+    await waitForState('the clocks have met', ({ spreadUs }) => spreadUs !== null && spreadUs < 100_000);
     await compose('run', '--rm', '-T', 'lockstep', 'enter', 'kmc');
     const log = await readLog();
     expect

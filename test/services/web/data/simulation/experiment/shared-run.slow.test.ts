@@ -51,7 +51,7 @@ it('round-trips a hundred random runs through a URL and a file', async () => {
 it('fits forty edits into a URL that is short enough to share', async () => {
   const texts = await Promise.all(Array.from({ length: 20 }, (_, seed) => encodeSharedRun(randomRun(seed, 40))));
   expect(Math.max(...texts.map(({ length }) => length))).toBeLessThan(maxUrlLength);
-  expect(texts.every((text) => /^4\.[\w-]+$/.test(text))).toBe(true);
+  expect(texts.every((text) => /^5\.[\w-]+$/.test(text))).toBe(true);
 });
 
 it.each([
@@ -62,7 +62,7 @@ it.each([
 ])('stores the edit %s', async (line) => {
   const shared = { ...withoutFaults, edits: ['3s partition kmc/mit', line] };
   const [url, file] = [await encodeSharedRun(shared), writeSavedRun(shared)];
-  expect([Number.parseInt(url, 10), JSON.parse(file).version]).toEqual([4, 4]);
+  expect([Number.parseInt(url, 10), JSON.parse(file).version]).toEqual([5, 5]);
   expect(await decodeSharedRun(url)).toEqual({ ok: true, shared });
   expect(readSavedRun(file, 'run.json')).toEqual({ ok: true, shared });
 });
