@@ -314,8 +314,8 @@ test('.env.example sets nothing until it is edited, and Compose takes each of it
 test.each([
   ['bully', 10],
   ['ring', 8],
-])('lab-sheet/%s.yml starts %i members, and gives every program the same settings', (algorithm, members) => {
-  const file = readFileSync(new URL(`../../lab-sheet/${algorithm}.yml`, import.meta.url), 'utf8');
+])('docker-compose.%s.yml starts %i members, and gives every program the same settings', (algorithm, members) => {
+  const file = readFileSync(new URL(`../../docker-compose.${algorithm}.yml`, import.meta.url), 'utf8');
   const { services } = parse(file, { merge: true, customTags: [{ tag: '!reset', collection: 'seq' }] });
   const started = ['key', 'console', ...clusterOf(members).map(({ name }) => name)];
   const { CLUSTER, ELECTION_OK_MIN_MS } = parseEnv(formatEnvFile(members));

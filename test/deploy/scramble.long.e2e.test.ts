@@ -5,7 +5,8 @@ import { clockNodes, eventually, inStep, named, type Running, report, start } fr
 
 let running: Running;
 beforeAll(async () => {
-  running = await start();
+  // Only with real drifts do the clocks stay where they have met.
+  running = await start({ DRIFTS: 'real' });
   await eventually(
     'the clocks agree',
     60_000,

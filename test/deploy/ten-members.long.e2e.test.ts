@@ -83,7 +83,7 @@ it('starts with the released command, and leaves nothing after its own down', { 
 });
 
 async function holdSheetElection(algorithm: string, members: number): Promise<void> {
-  await type(`docker compose -f docker-compose.yml -f lab-sheet/${algorithm}.yml up --force-recreate`);
+  await type(`docker compose -f docker-compose.yml -f docker-compose.${algorithm}.yml up --force-recreate`);
   await waitForMembers(members);
   // This container is started without the sheet's file.
   await run(`docker compose run --rm lockstep kill p${members}`.split(' '));

@@ -17,7 +17,7 @@ export const newestRelease: Release & { readonly names: readonly string[] } = JS
  * The releases that stored a sample of every format, oldest first. `released-files.ts` reads their files. A later release
  * stores only new versions of a format, and has no row.
  */
-export const releases: readonly Release[] = [
+const releases: readonly Release[] = [
   { version: 'pre-release', commit: '0913cc4' },
   { version: '0.1.0', commit: '86be207' },
   { version: '0.2.0', commit: '6ff4177' },

@@ -143,7 +143,7 @@ export class Owner {
     await this.expectAgreement();
     const hasRecovered = (state) =>
       inStep(state) &&
-      state.spreadUs < 5_000 &&
+      state.spreadUs < state.clockLimits.driftUs &&
       clockNodes(state).every(({ leader }) => leader === 'master') &&
       state.verdicts.find(({ rule }) => rule === 'election.agreement')?.verdict === 'holds';
     await this.#waitFor('one leader, and clocks that agree', () => this.state(), hasRecovered);
