@@ -60,7 +60,7 @@ interface ChartProps {
   readonly zoom: number;
 }
 
-export function Chart({ picture, size, zoom }: ChartProps) {
+function Chart({ picture, size, zoom }: ChartProps) {
   if (size.width === 0) return null;
   return <Markup svg={drawChart(picture, { width: size.width / zoom, height: size.height / zoom, colour })} />;
 }
