@@ -14,7 +14,7 @@ import { showView } from '../helpers/browser/navigation.ts';
 import { serveSite } from '../helpers/browser/site.ts';
 
 const [folder, only] = process.argv.slice(2);
-const inDocs = ['overview', 'clocks-at-rest'];
+const inDocs = ['overview', 'clocks'];
 const laptop = { width: 1366, height: 768 };
 const screens = [{ width: 1920, height: 1080 }, laptop];
 const phones = [{ width: 390, height: 844 }];
@@ -107,7 +107,7 @@ async function clocks(lab: Lab): Promise<void> {
   await page.locator('.minute-chart .change', { hasText: 'heal' }).waitFor();
   await page.locator('.minute-chart .change', { hasText: 'The cluster started' }).waitFor({ state: 'detached' });
   await heading(/^The members agree/);
-  await screenshot('clocks-at-rest', [...phones, ...screens]);
+  await screenshot('clocks', [...phones, ...screens]);
 }
 
 async function firstButtons(lab: Lab): Promise<void> {

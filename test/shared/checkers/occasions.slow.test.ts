@@ -36,10 +36,10 @@ it('says how long two nodes led, and how often', () => {
 
 it('names the later of two jumps, with its own time', () => {
   const cluster = startCluster();
-  cluster.after(12, () => cluster.step(1, 80_000));
-  cluster.after(25, () => cluster.step(2, 70_000));
+  cluster.after(12, () => cluster.step(1, 800_000));
+  cluster.after(25, () => cluster.step(2, 700_000));
   const { cause, atUs } = verdictOn(cluster.run(35), 'clock.bound');
-  expect([cause.description, Math.floor(atUs / 1e6)]).toEqual(['the clock of mit jumped by 70 ms', 25]);
+  expect([cause.description, Math.floor(atUs / 1e6)]).toEqual(['the clock of mit jumped by 700 ms', 25]);
 });
 
 it('gives the same verdicts in a history that is saved during a pause of the leader', () => {
