@@ -37,3 +37,6 @@ export const usualErrorUs = 60e6;
 
 /** How many times larger than those of a real quartz the rates may be. */
 export const rateScaleOf = ({ frequency }: CorrectionPolicy): number => frequency / defaultPolicy.frequency;
+
+/** Clocks that hardly drift in a period are in sync within this, which allows for the error of their readings. */
+export const minInSyncUs = milliseconds(10);

@@ -3,9 +3,9 @@
  * `shared/runtime/sentences/clock-agreement.ts` words the answer. Times are in microseconds.
  */
 
-import { panicLimit, usualErrorUs } from '../core/correction-policy.ts';
+import { minInSyncUs, panicLimit, usualErrorUs } from '../core/correction-policy.ts';
 import { median } from '../core/maths.ts';
-import { type ClockLimits, minInSyncUs } from './clock-limits.ts';
+import type { ClockLimits } from './clock-limits.ts';
 import type { ClockRecord } from './clock-record.ts';
 import type { Slew } from './oracle.ts';
 

@@ -1,6 +1,8 @@
 /** How far apart correct clocks can be, for the assumed drift and the running period. Times are in microseconds. */
+
 import type { ClockSettings } from '../algorithms/clocks/index.ts';
-import { type Duration, longest, milliseconds } from '../core/time.ts';
+import { minInSyncUs } from '../core/correction-policy.ts';
+import { type Duration, longest } from '../core/time.ts';
 import { driftPerPeriod } from './node/clock-settings.ts';
 import { type ClockAlgorithmName, settingsOf } from './node/setup.ts';
 import type { NodeConfig, State } from './node/types.ts';
@@ -30,9 +32,6 @@ export interface LimitSettings {
   readonly cristian: Timing;
   readonly berkeley: Timing;
 }
-
-/** The limit for clocks that hardly drift in a period. It allows for the error of their readings. */
-export const minInSyncUs = milliseconds(10);
 
 /**
  * A device reads the leader at its own time, when the leader may be 2 rho T from a member, and then drifts for a period

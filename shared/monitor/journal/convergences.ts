@@ -1,8 +1,9 @@
 /** Samples the true error of every clock, for the curve of the whole run, and cuts out each time that they came together. */
 
+import { minInSyncUs } from '../../core/correction-policy.ts';
 import type { TrueTime } from '../../core/time.ts';
 import { frozenPpm, spreadOf } from '../../runtime/clock-agreement.ts';
-import { type ClockLimits, minInSyncUs } from '../../runtime/clock-limits.ts';
+import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import { type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
 import { isStopped } from '../../runtime/node/setup.ts';
 import { type ClockSegment, errorAt, targetErrorAt } from '../../runtime/oracle.ts';

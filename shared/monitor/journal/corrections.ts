@@ -3,8 +3,9 @@
  * view cuts the ordinary ones from the last minute. Times are in microseconds.
  */
 
+import { minInSyncUs } from '../../core/correction-policy.ts';
 import { programFamilyOf } from '../../core/message-names.ts';
-import { type ClockLimits, minInSyncUs } from '../../runtime/clock-limits.ts';
+import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import { sameStepUs } from '../../simulation/diagram/in-order.ts';
 import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
 import { arrivalOf } from '../steps/pictures.ts';

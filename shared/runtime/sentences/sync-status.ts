@@ -3,8 +3,9 @@
  * terminal and the web UI also look at how far off its clock is. Times are in microseconds.
  */
 
+import { minInSyncUs } from '../../core/correction-policy.ts';
 import { type ClockFacts, type ClusterClocks, judgeClocks, keepsJumping } from '../clock-agreement.ts';
-import { type ClockLimits, minInSyncUs } from '../clock-limits.ts';
+import type { ClockLimits } from '../clock-limits.ts';
 
 /** The fields of the console's view of a node that decide its status. */
 interface ShownNode<Status> {

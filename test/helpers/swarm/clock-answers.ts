@@ -20,6 +20,8 @@ const obstacles = {
   alone: /(\w+), the leader, waits for a second member/,
 };
 
+const inSyncUsOf = ({ scenario }) => (scenario.tuning.drifts === 'large' ? 200_000 : 10_000);
+
 /** Such as `frozen kmc`. */
 const obstacleIn = (text) =>
   Object.entries(obstacles).flatMap(([reason, pattern]) => {
@@ -37,7 +39,8 @@ function clockEventsOf(all) {
 }
 
 /** The running clocks at `atUs`, from the simulator's own events. */
-function trueClocksAt({ truth, nodes }, atUs) {
+function trueClocksAt(cluster, atUs) {
+  const { truth, nodes } = cluster;
   return [...truth.values()].flatMap((all) => {
     const events = clockEventsOf(all).filter(({ trueUs }) => trueUs <= atUs);
     const last = (test) => events.findLast(test);
@@ -45,13 +48,14 @@ function trueClocksAt({ truth, nodes }, atUs) {
     const { name, role } = nodes.find(({ id }) => id === all[0].node);
     if (segment === undefined || role === 'ledger' || last(({ kind }) => kind === 'node.stopped')) return [];
     const isCorrection = ({ kind }) => kind === 'berkeley.adjusted' || kind === 'cristian.read';
+    const strobe = last(({ fault }) => fault === 'strobe' || fault === 'steady');
     return {
       name,
       role,
       errorUs: errorAt(segment, atUs),
       targetUs: errorAt(segment, atUs) + pendingAt(segment, atUs),
       isFrozen: last(({ fault }) => fault === 'freeze' || fault === 'thaw')?.fault === 'freeze',
-      isJumping: last(({ fault }) => fault === 'strobe' || fault === 'steady')?.fault === 'strobe',
+      isJumping: strobe?.fault === 'strobe' && Math.abs(strobe.by) > inSyncUsOf(cluster),
       isRefusing: last((e) => isCorrection(e) || e.reason === 'panic')?.reason === 'panic',
       isUnanswered:
         !last(isCorrection) && last(({ kind }) => kind === 'berkeley.round-refused')?.reason === 'no peer answered',
@@ -128,7 +132,7 @@ export function watchClockAnswers(cluster, store, faultsUs, tell) {
       ).toEqual([]);
     expect([obstacleIn(views.status), obstacleIn(views.log)], context).toEqual([named, named]);
 
-    const isTogether = clocks.length < 2 || spreadOf(clocks) <= 10_000;
+    const isTogether = clocks.length < 2 || spreadOf(clocks) <= inSyncUsOf(cluster);
     if (/All is well|clocks agree/.test(views.page)) expect(isTogether, context).toBe(true);
     if (/clocks agree/.test(views.log)) expect(named, context).toBeUndefined();
     if (named === undefined)

@@ -1,4 +1,5 @@
 /** A simulated cluster, and a user who reads the answer on its clocks and does what it says. */
+
 import { expect } from 'vitest';
 import { judgeClocks, spreadOf } from '../../../shared/runtime/clock-agreement.ts';
 import { updateClockRecord } from '../../../shared/runtime/clock-record.ts';
@@ -6,6 +7,7 @@ import { errorAt, slewAt } from '../../../shared/runtime/oracle.ts';
 import { describeInFull } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { createScenarioSimulator, executeScenarioEntry } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../sim/scenario-of.ts';
+import { realLimits } from '../unit/clock-limits.ts';
 
 /** A remedy stands if it is shown for this many seconds, which is longer than an election and a round take. */
 const standsAfter = 6;
@@ -43,7 +45,12 @@ export function followRemedies(fields, rightUs = 0) {
   function readAfterSecond() {
     sim.run(1e6);
     const clocks = listClocks();
-    const answer = judgeClocks({ nodes: clocks, setup, leader: clocks.findLast(({ leads }) => leads)?.name ?? null });
+    const answer = judgeClocks({
+      nodes: clocks,
+      setup,
+      clockLimits: realLimits,
+      leader: clocks.findLast(({ leads }) => leads)?.name ?? null,
+    });
     const text = describeInFull(answer);
     if (answer.distanceUs > answer.spreadUs) fail(`a distance is larger than the spread: ${text}`);
     return { text, remedy: /to repair it, (.*)\.$/.exec(text)?.[1] };

@@ -1,5 +1,7 @@
 /** What the owner of a `WatchedCluster` can do to its nodes. */
+
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
+import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { recordProcessFault } from '../../../shared/monitor/commands/process-commands.ts';
 import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
@@ -44,11 +46,17 @@ export const ownerFaults = {
   },
 };
 
-export const nodesOf = (members) =>
+export const nodesOf = (members, drifts = 'large') =>
   clusterOf(members).map(({ id, name, role, offsetMs, driftPpm }) => ({
     id,
     name,
     role,
     offset: 1_000 * offsetMs,
-    drift: driftPpm.large,
+    drift: driftPpm[drifts],
   }));
+
+/** The nodes and the tuning of a live cluster with this value of DRIFTS. */
+export function withDrifts(members, drifts) {
+  const { cristian, berkeley } = homeScenario.tuning;
+  return { nodes: nodesOf(members, drifts), tuning: { cristian, berkeley, ...(drifts === 'large' && { drifts }) } };
+}

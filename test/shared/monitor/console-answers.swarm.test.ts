@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { stream } from '../../../shared/core/random.ts';
 import { compareAnswers } from '../../helpers/swarm/answers.ts';
-import { nodesOf, ownerFaults } from '../../helpers/swarm/owner-faults.ts';
+import { nodesOf, ownerFaults, withDrifts } from '../../helpers/swarm/owner-faults.ts';
 import { compareRounds, connectStore } from '../../helpers/swarm/page.ts';
 import { swarm } from '../../helpers/swarm/swarm.ts';
 import { WatchedCluster } from '../../helpers/swarm/watched-cluster.ts';
@@ -37,7 +37,7 @@ it('two leaders are named while another invariant is violated', () => playAndCom
 it('a poll that a paused node reports late was not sent during the pause of its sender', () => playAndCompare(38));
 
 it.each([3, 5, 10, 20])('the Clocks view shows what each round of %i members recorded', (members) => {
-  const cluster = new WatchedCluster(1, { nodes: nodesOf(members), mutex: undefined });
+  const cluster = new WatchedCluster(1, { ...withDrifts(members, 'real'), mutex: undefined });
   const store = connectStore(cluster);
   for (const { id } of cluster.nodes) cluster.after(0, () => cluster.start(id));
   cluster.after(0, () => cluster.startConsole());

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { stream } from '../../../shared/core/random.ts';
 import { watchClockAnswers } from '../../helpers/swarm/clock-answers.ts';
-import { nodesOf, ownerFaults } from '../../helpers/swarm/owner-faults.ts';
+import { ownerFaults, withDrifts } from '../../helpers/swarm/owner-faults.ts';
 import { connectStore } from '../../helpers/swarm/page.ts';
 import { isReplay, swarm } from '../../helpers/swarm/swarm.ts';
 import { WatchedCluster } from '../../helpers/swarm/watched-cluster.ts';
@@ -33,10 +33,11 @@ function playAndAskAboutClocks(seed) {
   const random = stream(seed, 'clocks');
   const pick = (list) => list[Math.floor(random() * list.length)];
   const [members, clock] = [pick([2, 3, 4, 5, 5]), pick(['berkeley', 'berkeley', 'cristian'])];
-  const cluster = new WatchedCluster(seed, { nodes: nodesOf(members), clock, mutex: undefined });
+  const drifts = seed % 2 === 0 ? 'large' : 'real';
+  const cluster = new WatchedCluster(seed, { ...withDrifts(members, drifts), clock, mutex: undefined });
   const store = connectStore(cluster);
   const ids = cluster.nodes.map(({ id }) => id);
-  const [story, faultsUs] = [[`${members} members, ${clock}`], []];
+  const [story, faultsUs] = [[`${members} members, ${clock}, ${drifts} drifts`], []];
   const { ask, finish } = watchClockAnswers(cluster, store, faultsUs, () => `after:\n${story.join('\n')}\n`);
   const [updateStore, after] = [cluster.onTick, cluster.after.bind(cluster)];
   cluster.onTick = () => {

@@ -1,5 +1,6 @@
 /** A round, an exchange or another correction, with its arithmetic. */
 import type { ComponentChildren } from 'preact';
+import { minInSyncUs } from '../../../../shared/core/correction-policy.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
@@ -8,7 +9,6 @@ import { minRangeUs } from '../../../../shared/monitor/steps/clocks/round.ts';
 import { formatSigned } from '../../../../shared/monitor/steps/format.ts';
 import type { OffsetPicture } from '../../../../shared/monitor/steps/pictures.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
-import { minInSyncUs } from '../../../../shared/runtime/clock-limits.ts';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
