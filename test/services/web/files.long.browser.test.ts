@@ -102,7 +102,7 @@ it('shows which version recorded a URL or a saved run of 0.1.0', async () => {
   await notice.waitFor();
   const saved = JSON.parse(decodeURIComponent((await link.getAttribute('href')).replace('data:application/json,', '')));
   const { scenario, edits } = JSON.parse(readReleased('86be207/saved-run.json'));
-  expect(saved).toMatchObject({ format: 'lockstep-run', version: 4, scenario, edits });
+  expect(saved).toMatchObject({ format: 'lockstep-run', version: 5, scenario, edits });
 });
 
 it.each([
