@@ -209,8 +209,9 @@ export class ConvergenceCutter implements Cutter {
     return spreadOf(segments.map((segment) => targetErrorAt(segment, atUs as TrueTime)));
   }
 
-  /** The stop of the synchronisation, or the partition, that is still in force. */
+  /** The stop of the synchronisation, or the partition, that is still in force. A frozen clock parts by itself. */
   #findSeparation(): Change | undefined {
+    if (this.#segments.values().some(({ driftPpm }) => driftPpm === frozenPpm)) return undefined;
     const { changes } = this.#past.journal;
     const lastSwitch = changes.findLast((change) => syncSwitchOf(change) !== undefined);
     if (lastSwitch !== undefined && syncSwitchOf(lastSwitch) === 'off') return lastSwitch;

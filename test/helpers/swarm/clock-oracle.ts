@@ -456,6 +456,9 @@ export function expectTrueConvergence(run, convergence) {
   };
   const beginnings = {
     [`The clocks started ${apart}`]: (text) => isSpread(text, spreadOf(firstErrorsUs)),
+    [`The clocks started ${apart} and moved up to ${apart}`]: (first, peak) =>
+      isSpread(first, spreadOf(firstErrorsUs)) &&
+      isSpread(peak, Math.max(...samples.map(({ atUs }) => spreadAt(atUs)))),
     [`The clocks moved up to (${span}) apart(?: (while the synchronisation was stopped|during the partition))?`]: (
       text,
       when,

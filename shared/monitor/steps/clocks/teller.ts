@@ -43,16 +43,18 @@ const roundedSpreadOf = (errorsUs: readonly (number | null)[]): number =>
 
 /** How far apart the clocks were, as a predicate. The amount is the difference of the chart's rounded labels. */
 function describeSpread(convergence: Convergence, cast: Cast): string {
-  const { origin, samples, starts, cause } = convergence;
+  const { origin, samples, starts, cause, limits } = convergence;
+  const peakUs = Math.max(...samples.map(({ errorsUs }) => roundedSpreadOf(errorsUs)));
+  const moved = `moved up to ${formatTimeSpan(peakUs)} apart`;
   if (origin === 'drift') {
-    const peakUs = Math.max(...samples.map(({ errorsUs }) => roundedSpreadOf(errorsUs)));
-    const moved = `moved up to ${formatTimeSpan(peakUs)} apart`;
     if (cause === null) return moved;
     return `${moved} ${cause.kind === 'switched' ? 'while the synchronisation was stopped' : 'during the partition'}`;
   }
   const errorsUs = origin === 'start' ? starts.map(({ errorUs }) => errorUs) : (samples[0]?.errorsUs ?? []);
-  const apart = `${formatTimeSpan(roundedSpreadOf(errorsUs))} apart`;
-  return origin === 'start' ? `started ${apart}` : `were ${apart} ${describeOccasion(convergence, cast)}`;
+  const firstUs = roundedSpreadOf(errorsUs);
+  const apart = `${formatTimeSpan(firstUs)} apart`;
+  if (origin !== 'start') return `were ${apart} ${describeOccasion(convergence, cast)}`;
+  return firstUs <= limits.inSyncUs && peakUs > limits.inSyncUs ? `started ${apart} and ${moved}` : `started ${apart}`;
 }
 
 /** Samples come every tenth of a second, so the time is rounded up to that. */

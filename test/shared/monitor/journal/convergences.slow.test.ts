@@ -4,6 +4,7 @@ import { chartOfRun, samplesOfRun } from '../../../../shared/monitor/steps/clock
 import { drawChart } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
 import { convergenceTeller } from '../../../../shared/monitor/steps/clocks/teller.ts';
 import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
+import { asymmetry } from '../../../../shared/simulation/scenario/catalog/clock/estimation.ts';
 import { plain } from '../../../helpers/sim/stories.ts';
 import { clusterOf, journalRun } from '../../../helpers/swarm/journal-run.ts';
 import { WatchedCluster } from '../../../helpers/swarm/watched-cluster.ts';
@@ -53,6 +54,18 @@ it('makes one episode of clocks that part in a partition, although their teeth c
     expect.stringMatching(/apart during the partition$/),
     expect.stringMatching(/when the network was healed; they were within 200 ms after \d round/),
   ]);
+});
+
+it('does not blame a partition for a frozen clock', () => {
+  const told = tell(['14s partition mit/kmc,tapmi,sols,master,mobile,laptop', '14s freeze mit 2s'], 20);
+  expect(told[1]).toMatch(/^The clocks moved up to [\d.]+ s apart; /);
+});
+
+it('says how far clocks moved that started together', () => {
+  const { journal, cast } = journalRun([], { scenario: asymmetry });
+  expect(plain(convergenceTeller.headline(convergencesOf(journal)[0], cast))).toMatch(
+    /^The clocks started 0 ms apart and moved up to \d+ ms apart; they were within 10 ms after/,
+  );
 });
 
 it('tells that the clocks part while the synchronisation is stopped, and meet after it is resumed', () => {
