@@ -211,7 +211,7 @@ export class ConvergenceCutter implements Cutter {
 
   /** The stop of the synchronisation, or the partition, that is still in force. A frozen clock parts by itself. */
   #findSeparation(): Change | undefined {
-    if (this.#segments.values().some(({ driftPpm }) => driftPpm === frozenPpm)) return undefined;
+    if ([...this.#segments.values()].some(({ driftPpm }) => driftPpm === frozenPpm)) return undefined;
     const { changes } = this.#past.journal;
     const lastSwitch = changes.findLast((change) => syncSwitchOf(change) !== undefined);
     if (lastSwitch !== undefined && syncSwitchOf(lastSwitch) === 'off') return lastSwitch;

@@ -61,7 +61,7 @@ function OffsetList({ state }: { readonly state: StateView }) {
 }
 
 /** A longer list of offsets would not fit beside the chart. */
-const maxListedClocks = 14;
+const maxListedClocks = 12;
 /** At normal speed, the chart moves by two or three pixels in this time. */
 const redrawUs = 250_000;
 
