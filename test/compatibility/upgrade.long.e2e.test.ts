@@ -43,6 +43,8 @@ const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !settings.has(name))),
   CONSOLE_PORT: String(port),
   OPERATOR_TOKEN: endpoint.token,
+  // A node keeps its oscillator only while its drift stays the same. This is the changelog's upgrade step.
+  DRIFTS: 'real',
   // Long timeouts keep a busy machine from starting elections.
   HEARTBEAT_MS: '1000',
   PING_MS: '10000',

@@ -1,6 +1,6 @@
 /** Ten members and the lab sheet's clusters start, stop and start again with the commands of docs/deploy/docker.md. */
 import { execFile } from 'node:child_process';
-import { copyFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,8 +17,8 @@ const manual = read('docs/deploy/docker.md');
 // The folder stands for the clone, whose own .env must stay as it is.
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-ten-'));
 writeFileSync(join(folder, 'docker-compose.yml'), withAbsolutePaths(read('docker-compose.yml'), root));
-copyFileSync(join(root, 'ten.env'), join(folder, 'ten.env'));
-cpSync(join(root, 'lab-sheet'), join(folder, 'lab-sheet'), { recursive: true });
+for (const name of ['ten.env', 'docker-compose.bully.yml', 'docker-compose.ring.yml'])
+  copyFileSync(join(root, name), join(folder, name));
 
 const version = `ten-${process.pid}`;
 const project = `lockstep-${version}`;
