@@ -13,6 +13,8 @@ import { failuresBeyondLoad, unexplainedViolations } from '../../helpers/integra
 import { isAlive, type TestCluster, withSharedCluster } from '../../helpers/integration/lab/command-line.ts';
 
 const env = {
+  // Only a cluster with rate correction has a steady-rate bound.
+  DRIFTS: 'real',
   SETTLE_MS: '500',
   CLOCK_PERIOD_MS: '500',
   MUTEX_THINK_MS: 'off',

@@ -117,7 +117,9 @@ class Cluster {
 }
 
 async function start({ args = [], env = {}, serves }: Case): Promise<{ cluster: Cluster; first: Term; since: number }> {
-  const cluster = new Cluster(await up(args, { SETTLE_MS: '1000', CLOCK_PERIOD_MS: '500', ...env }), serves);
+  // The history is checked against the limits of real drifts.
+  const settings = { DRIFTS: 'real', SETTLE_MS: '1000', CLOCK_PERIOD_MS: '500', ...env };
+  const cluster = new Cluster(await up(args, settings), serves);
   const first = await cluster.follows('master');
   return { cluster, first, since: (await cluster.history()).at(-1)?.trueUs ?? Number.NaN };
 }
