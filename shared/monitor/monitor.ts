@@ -16,7 +16,7 @@ import type { VerdictKind } from '../checkers/verdict.ts';
 import { isSilent, notedState } from '../core/node-state.ts';
 import type { Incarnation, NodeId } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
-import type { LimitSettings } from '../runtime/clock-limits.ts';
+import type { ConfiguredClocks } from '../runtime/clock-limits.ts';
 import type { PlannedEntry } from '../runtime/faults/intervals.ts';
 import { isLinkCommandName } from '../runtime/faults/types.ts';
 import type { HistoryEvent, Note } from '../runtime/history.ts';
@@ -85,8 +85,7 @@ export class Monitor {
   readonly timeoutUs: number | null;
   /** See `StateView`. */
   unlistedId: number | null = null;
-  /** The configured settings of the clock algorithms. */
-  readonly clockSettings: LimitSettings & Pick<SetupView, 'clock'>;
+  readonly clockSettings: ConfiguredClocks;
   readonly #checker: LiveChecker;
   readonly #states: NodeStates;
   readonly #writer: JournalWriter;

@@ -13,7 +13,7 @@ import { describeClockReason } from '../core/offset.ts';
 import { formatToken, type NodeId } from '../core/protocol.ts';
 import { release } from '../core/release.ts';
 import { later, type TrueTime } from '../core/time.ts';
-import { clockLimitsOf, type LimitSettings } from '../runtime/clock-limits.ts';
+import { type ConfiguredClocks, clockLimitsOf } from '../runtime/clock-limits.ts';
 import { clockAt, slewAt } from '../runtime/oracle.ts';
 import { shownStatusOf } from '../runtime/sentences/sync-status.ts';
 import { wireVersion } from '../runtime/wire/version.ts';
@@ -80,7 +80,7 @@ export function takeSnapshot(
   nodes: readonly NodeRecord[],
   atUs: TrueTime,
   runtime: RuntimeName,
-  settings: LimitSettings & Pick<SetupView, 'clock'>,
+  settings: ConfiguredClocks,
 ): Snapshot {
   const up = new Set(nodes.flatMap(({ id, state }) => (state === 'running' ? [id] : [])));
   const setup = newestSetup(nodes, up);

@@ -33,6 +33,9 @@ export interface LimitSettings {
   readonly berkeley: Timing;
 }
 
+/** The configured clock algorithm, and the settings of each. */
+export type ConfiguredClocks = LimitSettings & { readonly clock: ClockAlgorithmName };
+
 /**
  * A device reads the leader at its own time, when the leader may be 2 rho T from a member, and then drifts for a period
  * itself. So clocks are in sync within 4 rho T. That also covers a member that has missed one round.

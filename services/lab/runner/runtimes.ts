@@ -2,8 +2,7 @@
 
 import type { Duration } from '../../../shared/core/time.ts';
 import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import type { LabNode } from '../launcher/cluster.ts';
-import { formatDrift } from '../launcher/cluster.ts';
+import { formatDrift, type LabNode } from '../launcher/cluster.ts';
 import { definedVariables, type Environment } from '../launcher/environment.ts';
 import { assignServices } from './compose-services.ts';
 import { nodesEnvironment, sharedEnvironment } from './environment.ts';

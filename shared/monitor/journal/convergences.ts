@@ -209,9 +209,13 @@ export class ConvergenceCutter implements Cutter {
     return spreadOf(segments.map((segment) => targetErrorAt(segment, atUs as TrueTime)));
   }
 
+  #listFrozen(): readonly number[] {
+    return [...this.#segments].flatMap(([node, { driftPpm }]) => (driftPpm === frozenPpm ? node : []));
+  }
+
   /** The stop of the synchronisation, or the partition, that is still in force. A frozen clock parts by itself. */
   #findSeparation(): Change | undefined {
-    if ([...this.#segments.values()].some(({ driftPpm }) => driftPpm === frozenPpm)) return undefined;
+    if (this.#listFrozen().length > 0) return undefined;
     const { changes } = this.#past.journal;
     const lastSwitch = changes.findLast((change) => syncSwitchOf(change) !== undefined);
     if (lastSwitch !== undefined && syncSwitchOf(lastSwitch) === 'off') return lastSwitch;
@@ -246,7 +250,7 @@ export class ConvergenceCutter implements Cutter {
     const all = this.#past.eventsSince(sinceUs).filter(({ trueUs }) => trueUs <= untilUs);
     const events = all.filter(({ kind }) => !isMessageEvent(kind)).map(toRecord);
     const messages = messagesIn(all);
-    const frozen = [...this.#segments].flatMap(([node, { driftPpm }]) => (driftPpm === frozenPpm ? node : []));
+    const frozen = this.#listFrozen();
     const absences = absencesBetween(this.#past, sinceUs, untilUs);
     let { corrections } = episode;
     for (const decision of decisionsIn(events).filter(({ sizeUs }) => isLargeAdjustment(sizeUs, limits))) {

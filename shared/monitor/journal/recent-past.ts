@@ -1,7 +1,7 @@
 /** What the cutters of episodes know of the last minutes, and the journal into which they write. */
 
 import type { NodeId } from '../../core/protocol.ts';
-import { type ClockLimits, clockLimitsOf, type LimitSettings } from '../../runtime/clock-limits.ts';
+import { type ClockLimits, type ConfiguredClocks, clockLimitsOf } from '../../runtime/clock-limits.ts';
 import { type HistoryEvent, isNote } from '../../runtime/history.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import { LockFacts, type LockSettings } from '../lock/facts.ts';
@@ -11,8 +11,6 @@ import type { Change } from './episodes.ts';
 import { Journal } from './journal.ts';
 
 export type JournalNode = Pick<NodeRecord, 'id' | 'name' | 'role'>;
-/** The configured clock algorithm, and the settings of each. */
-export type ClockSettings = LimitSettings & Pick<SetupView, 'clock'>;
 
 /** An episode can reach back this far from the event with which it is noticed: half a minute in the default cluster. */
 const maxRecentEvents = 3_000;
@@ -26,7 +24,7 @@ export class RecentPast {
   readonly bars = new ObservedBars(barRetentionUs);
   /** The cutters see the lock as it was before each event. */
   readonly lock: LockFacts;
-  readonly clockSettings: ClockSettings;
+  readonly clockSettings: ConfiguredClocks;
   /** The algorithms of the newest switch, or those with which the cluster started. */
   setup: SetupView | null = null;
   /** Before this time, the events of some nodes are missing. The journal begins here. */
@@ -36,7 +34,7 @@ export class RecentPast {
   #eventCount = 0;
   #lastEpisodeId = 0;
 
-  constructor(nodes: readonly JournalNode[], lock: LockSettings, clockSettings: ClockSettings) {
+  constructor(nodes: readonly JournalNode[], lock: LockSettings, clockSettings: ConfiguredClocks) {
     this.clockSettings = clockSettings;
     this.nodes = nodes;
     this.members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);

@@ -6,6 +6,7 @@
 
 import type { RecentElection } from '../../checkers/election/tracker.ts';
 import { notedState } from '../../core/node-state.ts';
+import type { ConfiguredClocks } from '../../runtime/clock-limits.ts';
 import { type HistoryEvent, isNote } from '../../runtime/history.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import { isAboutLock, type LockFacts, type LockSettings } from '../lock/facts.ts';
@@ -20,7 +21,7 @@ import { LinkChangeCutter } from './link-changes.ts';
 import { LockRecorder } from './lock-recorder.ts';
 import { OverlapCutter } from './overlaps.ts';
 import { PartitionCutter } from './partitions.ts';
-import { type ClockSettings, type Cutter, type JournalNode, RecentPast } from './recent-past.ts';
+import { type Cutter, type JournalNode, RecentPast } from './recent-past.ts';
 import { SwitchCutter } from './switches.ts';
 
 /** The cutters see the time pass in steps of this length. They are the same however often the caller advances. */
@@ -36,7 +37,7 @@ export class JournalWriter {
   readonly #cutters: readonly Cutter[];
   #nextStepUs = 0;
 
-  constructor(nodes: readonly JournalNode[], lock: LockSettings, clocks: ClockSettings) {
+  constructor(nodes: readonly JournalNode[], lock: LockSettings, clocks: ConfiguredClocks) {
     const past = new RecentPast(nodes, lock, clocks);
     const changes = new ChangeCutter(past);
     const partitions = new PartitionCutter(past);

@@ -1,3 +1,4 @@
+/** The scenario in which `lockstep compare` runs each algorithm. */
 import { type Duration, milliseconds, minus, seconds } from '../../core/time.ts';
 import { uniformDelay } from '../../runtime/faults/delay.ts';
 import { type NemesisKind, planNemesis } from '../../runtime/faults/nemesis.ts';

@@ -8,13 +8,14 @@ import { type CommandRouter, createCommandRouter } from '../../../services/conso
 import { LinkFaults } from '../../../services/console/control/link-faults.ts';
 import { createProcessControl, type SendCommand } from '../../../services/console/control/process-control.ts';
 import { runnableScenarios } from '../../../services/console/control/timelines.ts';
+import type { LiveOptions } from '../../../services/console/server/live.ts';
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
 import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
 import { later, milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
 import { undoCommands } from '../../../shared/monitor/commands/process-commands.ts';
-import type { ConsoleEvent, HelloFrame, SetupView } from '../../../shared/monitor/frames/live-frames.ts';
+import type { ConsoleEvent, SetupView } from '../../../shared/monitor/frames/live-frames.ts';
 import { Monitor } from '../../../shared/monitor/monitor.ts';
 import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
@@ -39,18 +40,7 @@ export type ClusterOverrides = Partial<
 export interface SimulatedConsole {
   readonly monitor: Monitor;
   readonly router: CommandRouter;
-  readonly hello: Pick<
-    HelloFrame,
-    | 'cluster'
-    | 'world'
-    | 'grafana'
-    | 'epoch'
-    | 'choices'
-    | 'catalogue'
-    | 'scenarios'
-    | 'structure'
-    | 'hasManualElections'
-  >;
+  readonly hello: LiveOptions['hello'];
   /** In microseconds of true time. */
   nowUs(): number;
   /** Simulates `s` seconds at once, and calls `each` after every snapshot. */

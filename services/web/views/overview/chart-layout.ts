@@ -4,10 +4,10 @@ import { median } from '../../../../shared/core/maths.ts';
 import { describeChangeInFull } from '../../../../shared/monitor/frames/changes.ts';
 import type { Change } from '../../../../shared/monitor/journal/episodes.ts';
 import { formatterFor } from '../../../../shared/monitor/steps/arithmetic.ts';
-import { formatOffset, spreadOut } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
+import { formatOffset, rowHeight, spreadOut, widthOf } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
 import type { Cast } from '../../../../shared/monitor/steps/story.ts';
 import type { ClockLimits } from '../../../../shared/runtime/clock-limits.ts';
-import { type Point, textWidth } from '../../../../shared/simulation/diagram/labels.ts';
+import type { Point } from '../../../../shared/simulation/diagram/labels.ts';
 import { niceStep } from '../../../../shared/simulation/diagram/scale.ts';
 import type { Size } from '../../components/widgets/use-size.ts';
 import {
@@ -19,8 +19,6 @@ import {
 } from '../../data/analysis/last-minute.ts';
 import { labelChange } from './mark-labels.ts';
 
-export const fontSize = 13;
-export const rowHeight = 16;
 /** A mark whose label finds no place in this many rows keeps its tooltip. */
 const maxMarkRows = 4;
 /** Two labels of lines that leave the plot need this distance. */
@@ -61,8 +59,6 @@ export interface ChartLayout {
   /** The farthest offsets of the lines that leave the plot. */
   readonly beyond: readonly Label[];
 }
-
-const widthOf = (texts: readonly string[]): number => Math.max(0, ...texts.map((text) => textWidth(text, fontSize)));
 
 /** Leaves out the points that lie on a straight line with their neighbours, which are most. */
 function cornersOf(points: readonly Point[]): readonly Point[] {

@@ -30,11 +30,12 @@ export const revive = ({ name, state }: NodeView): OperatorCommand =>
 const hostRestartOf = (state: StateView, node: NodeView): string | undefined =>
   findHostRestart(state, node, store.hello.value, operatorCapabilities.value?.restart);
 
+export const absentMembersOf = ({ nodes }: StateView): readonly NodeView[] =>
+  nodes.filter((node) => node.role === 'member' && !node.up && node.state !== 'starting');
+
 /** The members that do not run, and that a button can bring back. */
 export const revivableMembersOf = (state: StateView): readonly NodeView[] =>
-  state.nodes.filter(
-    (node) => node.role === 'member' && !node.up && node.state !== 'starting' && !hostRestartOf(state, node),
-  );
+  absentMembersOf(state).filter((node) => !hostRestartOf(state, node));
 
 export const KillLeaderButton = ({ leader }: { readonly leader: string | null | undefined }) => (
   <CommandButton commands={leader ? [killCommand(leader)] : []} whyOff="There is no leader.">

@@ -1,18 +1,14 @@
 /** In a cluster whose elections start only on command, this stands in place of the last election until the user starts one. */
-import type { NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Election } from '../../../../shared/monitor/journal/episodes.ts';
 import { describeRule } from '../../../../shared/monitor/steps/algorithms.ts';
 import { describeAbsent } from '../../data/analysis/conditions.ts';
 import { electCommand } from '../../data/control/commands.ts';
+import { absentMembersOf } from './leader.tsx';
 import { CommandButton, Picture } from './picture.tsx';
 
 /** On the lab sheet, this process notices the crash. */
 const sheetInitiatorId = 5;
-
-const membersOf = ({ nodes }: StateView): readonly NodeView[] => nodes.filter(({ role }) => role === 'member');
-
-const absentMembersOf = (state: StateView): readonly NodeView[] =>
-  membersOf(state).filter((node) => !node.up && node.state !== 'starting');
 
 /** Whether there has been no election, or a member has failed after the last one. */
 export function awaitsElection(state: StateView, last: Election | undefined): boolean {
@@ -23,7 +19,7 @@ export function awaitsElection(state: StateView, last: Election | undefined): bo
 
 export function ManualElection({ state }: { readonly state: StateView }) {
   const absences = describeAbsent({ nodes: absentMembersOf(state) });
-  const running = membersOf(state).filter(({ up }) => up);
+  const running = state.nodes.filter(({ role, up }) => role === 'member' && up);
   const initiator = running.find(({ id }) => id === sheetInitiatorId) ?? running[0];
   return (
     <Picture

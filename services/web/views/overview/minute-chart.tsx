@@ -4,12 +4,13 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { offsetTitle } from '../../../../shared/monitor/steps/clocks/charts.ts';
+import { fontSize, rowHeight } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
 import type { ClockLimits } from '../../../../shared/runtime/clock-limits.ts';
 import type { Point } from '../../../../shared/simulation/diagram/labels.ts';
 import { useSize } from '../../components/widgets/use-size.ts';
 import type { LastMinute } from '../../data/analysis/last-minute.ts';
 import { isLecture, store } from '../../data/state/model.ts';
-import { type ChartLayout, type ClockLine, fontSize, type Label, layOutChart, rowHeight } from './chart-layout.ts';
+import { type ChartLayout, type ClockLine, type Label, layOutChart } from './chart-layout.ts';
 
 /** In lecture mode the chart is enlarged with its labels, but keeps at least this size of its own, in pixels. */
 const minZoomed = { width: 600, height: 220 };

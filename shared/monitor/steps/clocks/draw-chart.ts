@@ -19,8 +19,8 @@ export interface ChartStyle {
   readonly maxMarkRows?: number;
 }
 
-const fontSize = 13;
-const rowHeight = 16;
+export const fontSize = 13;
+export const rowHeight = 16;
 const minTickDistance = 22;
 /** The labels of the marks take at most this many rows. A mark whose label has no place keeps its tooltip. */
 const maxMarkRows = 4;
@@ -37,7 +37,8 @@ export const roundOffset = (us: number): number =>
   roundDuration(Math.abs(us) < minWholeMsUs ? us : Math.round(us / 1_000) * 1_000);
 export const formatOffset = (us: number): string => `${us < 0 ? '−' : '+'}${formatTimeSpan(roundOffset(us))}`;
 
-const widthOf = (texts: readonly string[]): number => Math.max(0, ...texts.map((text) => textWidth(text, fontSize)));
+export const widthOf = (texts: readonly string[]): number =>
+  Math.max(0, ...texts.map((text) => textWidth(text, fontSize)));
 
 /** In microseconds. */
 function axisOf(
