@@ -2,7 +2,7 @@
 
 import { Journal } from '../../shared/monitor/journal/journal.ts';
 import { firstSetupOf, RunJournal } from '../../shared/monitor/journal/run-journal.ts';
-import { setCatalogue } from '../../shared/monitor/steps/algorithms.ts';
+import { setCatalogue } from '../../shared/monitor/sentences/algorithms.ts';
 import { catalogue } from '../../shared/runtime/node/catalogue.ts';
 import { replayOf } from '../../shared/simulation/replay/replay.ts';
 import { endOf } from '../../shared/simulation/scenario/scenario.ts';

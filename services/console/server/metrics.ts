@@ -10,12 +10,12 @@ import { costOf, quorumSize } from '../../../shared/checkers/mutex/cost.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
 import { type VerdictKind, verdictKinds } from '../../../shared/checkers/verdict.ts';
 import { nodeStates } from '../../../shared/core/node-state.ts';
-import { maxHostSkewUs } from '../../../shared/monitor/frames/caveats.ts';
-import { describeChange } from '../../../shared/monitor/frames/changes.ts';
 import { isLeading } from '../../../shared/monitor/frames/leaders.ts';
 import type { ElectionView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { presentOffsetsOf } from '../../../shared/monitor/frames/present-offsets.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
+import { maxHostSkewUs } from '../../../shared/monitor/sentences/caveats.ts';
+import { describeChange } from '../../../shared/monitor/sentences/changes.ts';
 import { labelsOf } from '../../../shared/runtime/metrics/kinds.ts';
 import {
   type CostEdge,

@@ -3,10 +3,10 @@
 import { describeDuration, describeSigned, formatElapsed } from '../../../shared/core/text/duration.ts';
 import { formatAll, formatTimes, pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
-import { describeChangeInFull } from '../../../shared/monitor/frames/changes.ts';
 import type { Change, Episode } from '../../../shared/monitor/journal/episodes.ts';
 import type { Journal } from '../../../shared/monitor/journal/journal.ts';
-import { setCatalogue } from '../../../shared/monitor/steps/algorithms.ts';
+import { setCatalogue } from '../../../shared/monitor/sentences/algorithms.ts';
+import { describeChangeInFull } from '../../../shared/monitor/sentences/changes.ts';
 import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { isRunning } from '../../../shared/monitor/steps/election/diagram.ts';
 import type { Cast } from '../../../shared/monitor/steps/story.ts';

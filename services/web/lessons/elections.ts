@@ -4,9 +4,9 @@
  */
 
 import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../../shared/monitor/frames/live-frames.ts';
-import { describeRule, findAlgorithm, purposeOf, titleOf } from '../../../shared/monitor/steps/algorithms.ts';
+import { describeRule, findAlgorithm, purposeOf, titleOf } from '../../../shared/monitor/sentences/algorithms.ts';
+import { formatTermNumber, formatTimeSpan } from '../../../shared/monitor/sentences/format.ts';
 import { arrowsOf } from '../../../shared/monitor/steps/arrows.ts';
-import { formatTermNumber, formatTimeSpan } from '../../../shared/monitor/steps/format.ts';
 import {
   arrivalOf,
   barOf,

@@ -9,7 +9,7 @@ import { formatAll } from '../../../shared/core/text/plural.ts';
 import type { ConsoleEvent, ConsoleEventOf, SetupView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { correctionOf } from '../../../shared/monitor/journal/corrections.ts';
 import type { Decision } from '../../../shared/monitor/journal/episodes.ts';
-import { findAlgorithm, purposeOf, senderOf } from '../../../shared/monitor/steps/algorithms.ts';
+import { findAlgorithm, purposeOf, senderOf } from '../../../shared/monitor/sentences/algorithms.ts';
 import { formatterFor } from '../../../shared/monitor/steps/arithmetic.ts';
 import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
 import { assignHues, ledgerHue } from '../../../shared/monitor/steps/hues.ts';

@@ -1,9 +1,9 @@
 /** Lessons on mutual exclusion: all nodes request the lock at once, and a holder outlasts its lease. */
 
 import type { ConsoleEvent, ConsoleEventOf } from '../../../shared/monitor/frames/live-frames.ts';
-import { purposeOf } from '../../../shared/monitor/steps/algorithms.ts';
+import { purposeOf } from '../../../shared/monitor/sentences/algorithms.ts';
+import { formatTimeSpan } from '../../../shared/monitor/sentences/format.ts';
 import { arrowsOf } from '../../../shared/monitor/steps/arrows.ts';
-import { formatTimeSpan } from '../../../shared/monitor/steps/format.ts';
 import {
   arrivalOf,
   barOf,

@@ -2,7 +2,7 @@
 
 import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { caveatsOf } from '../../../shared/monitor/frames/caveats.ts';
+import { caveatsOf } from '../../../shared/monitor/sentences/caveats.ts';
 import { Operate } from '../components/operate/operate.tsx';
 import { FooterNotices } from '../components/panels/aside-notes.tsx';
 import { LabErrors } from '../components/panels/lab-errors.tsx';

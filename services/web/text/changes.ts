@@ -1,6 +1,6 @@
 import { termNumberOf } from '../../../shared/core/protocol.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
-import { formatTermNumber } from '../../../shared/monitor/steps/format.ts';
+import { formatTermNumber } from '../../../shared/monitor/sentences/format.ts';
 
 export function transitionsBetween(before: StateView, after: StateView): readonly string[] {
   const changed = after.nodes.filter(({ name, state }) =>

@@ -2,10 +2,10 @@
 
 import { formatAll } from '../../core/text/plural.ts';
 import type { Mark } from '../../simulation/diagram/types.ts';
-import { describeCuts } from '../frames/changes.ts';
 import type { Partition, Period } from '../journal/episodes.ts';
+import { describeCuts } from '../sentences/changes.ts';
+import { formatTimeSpan } from '../sentences/format.ts';
 import { tellGroups } from './arrows.ts';
-import { formatTimeSpan } from './format.ts';
 import { drawMarks, periodBarOf, splitLanes, type Wording, word } from './periods.ts';
 import type { GroupPicture } from './pictures.ts';
 import type { Cast, StoryStep, Teller } from './story.ts';

@@ -2,8 +2,8 @@
 
 import { formatAll } from '../../core/text/plural.ts';
 import type { Mark } from '../../simulation/diagram/types.ts';
-import { describeChangeInFull } from '../frames/changes.ts';
 import type { Switch } from '../journal/episodes.ts';
+import { describeChangeInFull } from '../sentences/changes.ts';
 import { tellGroups } from './arrows.ts';
 import { drawMarks, word } from './periods.ts';
 import type { Cast, StoryStep, Teller } from './story.ts';

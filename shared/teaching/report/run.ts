@@ -4,8 +4,8 @@ import { type WallClock, wallTimeAt } from '../../core/wall-clock.ts';
 import type { RuntimeName, SetupView } from '../../monitor/frames/live-frames.ts';
 import type { JournalPart } from '../../monitor/journal/episodes.ts';
 import type { Journal } from '../../monitor/journal/journal.ts';
+import { formatTimeOfDay } from '../../monitor/sentences/format.ts';
 import { castOf } from '../../monitor/steps/cast.ts';
-import { formatTimeOfDay } from '../../monitor/steps/format.ts';
 import type { Cast } from '../../monitor/steps/story.ts';
 
 export interface ReportedCluster {

@@ -1,8 +1,8 @@
 /** Checks the changes of a `journalRun`, and their sentences, against its history and its timeline. */
 import { expect } from 'vitest';
-import { describeChangeInFull } from '../../../shared/monitor/frames/changes.ts';
-import { titleOf } from '../../../shared/monitor/steps/algorithms.ts';
-import { formatSigned, formatTimeSpan } from '../../../shared/monitor/steps/format.ts';
+import { titleOf } from '../../../shared/monitor/sentences/algorithms.ts';
+import { describeChangeInFull } from '../../../shared/monitor/sentences/changes.ts';
+import { formatSigned, formatTimeSpan } from '../../../shared/monitor/sentences/format.ts';
 import { clockLimitsOf } from '../../../shared/runtime/clock-limits.ts';
 import { plain } from '../sim/stories.ts';
 import { microsecondsOf, trueStateAt } from './journal-run.ts';

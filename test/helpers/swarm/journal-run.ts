@@ -7,7 +7,7 @@ import { fullNameOf, messageNameOf } from '../../../shared/core/message-names.ts
 import { stream } from '../../../shared/core/random.ts';
 import { Journal } from '../../../shared/monitor/journal/journal.ts';
 import { firstSetupOf } from '../../../shared/monitor/journal/run-journal.ts';
-import { setCatalogue } from '../../../shared/monitor/steps/algorithms.ts';
+import { setCatalogue } from '../../../shared/monitor/sentences/algorithms.ts';
 import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { clockLimitsOf } from '../../../shared/runtime/clock-limits.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';

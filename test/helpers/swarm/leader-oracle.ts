@@ -1,7 +1,7 @@
 /** Checks all that is told of an election, a partition or a switch of a `journalRun` against its history. */
 import { expect } from 'vitest';
 import { decodeReason } from '../../../shared/core/reasons.ts';
-import { titleOf } from '../../../shared/monitor/steps/algorithms.ts';
+import { titleOf } from '../../../shared/monitor/sentences/algorithms.ts';
 import { tellerOf } from '../../../shared/monitor/steps/tell.ts';
 import { describeReason } from '../../../shared/runtime/sentences/reasons.ts';
 import { plain } from '../sim/stories.ts';

@@ -1,7 +1,7 @@
 /** Checks every arrow and every sentence that tells the lock against the history. An unknown sentence fails. */
 import { expect } from 'vitest';
 import { describeDuration } from '../../../shared/core/text/duration.ts';
-import { describeRule } from '../../../shared/monitor/steps/algorithms.ts';
+import { describeRule } from '../../../shared/monitor/sentences/algorithms.ts';
 import { arrowsIn, expectRecordedArrows, trueStateAt } from './journal-run.ts';
 
 const plain = (text) => text.replaceAll('\u00a0', ' ');

@@ -1,6 +1,6 @@
 /** Real nodes emulate two hosts whose clocks are 3 ms apart and have an error bound of 5 ms each. */
 import { expect, test } from 'vitest';
-import { caveatsOf } from '../../../shared/monitor/frames/caveats.ts';
+import { caveatsOf } from '../../../shared/monitor/sentences/caveats.ts';
 import { unexplainedViolations } from '../../helpers/integration/history-checks.ts';
 import { up } from '../../helpers/integration/lab/command-line.ts';
 

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../../shared/monitor/frames/live-frames.ts';
-import { formatSigned } from '../../../shared/monitor/steps/format.ts';
+import { formatSigned } from '../../../shared/monitor/sentences/format.ts';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { scriptsLoadedFirst } from '../../helpers/browser/bundle.ts';
 import { type ObservedPage, openPage, startChromium } from '../../helpers/browser/chromium.ts';

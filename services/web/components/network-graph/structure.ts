@@ -4,7 +4,7 @@
  */
 
 import type { HelloFrame, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { findAlgorithm } from '../../../../shared/monitor/steps/algorithms.ts';
+import { findAlgorithm } from '../../../../shared/monitor/sentences/algorithms.ts';
 
 export type Pair = readonly [number, number];
 

@@ -3,7 +3,7 @@
  * the page and covers nothing.
  */
 
-import { formatTimeOfDay } from '../../../../shared/monitor/steps/format.ts';
+import { formatTimeOfDay } from '../../../../shared/monitor/sentences/format.ts';
 import { dismissNotice, type Notice, noticeLog, notices } from '../../data/control/notices.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import { utcOffsetMinutes } from '../../data/state/model.ts';

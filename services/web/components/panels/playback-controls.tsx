@@ -3,7 +3,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { describeAge, describeDuration } from '../../../../shared/core/text/duration.ts';
-import * as format from '../../../../shared/monitor/steps/format.ts';
+import * as format from '../../../../shared/monitor/sentences/format.ts';
 import { speeds } from '../../data/playback/playback.ts';
 import { runProgress } from '../../data/playback/run-progress.ts';
 import { everyFrame, everyInterval } from '../../data/state/animation.ts';

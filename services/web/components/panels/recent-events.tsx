@@ -1,4 +1,4 @@
-import { toLogSentence } from '../../../../shared/monitor/steps/event-sentences.ts';
+import { toLogSentence } from '../../../../shared/monitor/sentences/events.ts';
 import { nameOf, store, timeOfDay } from '../../data/state/model.ts';
 import { useInstant } from '../../data/state/use-playhead.ts';
 

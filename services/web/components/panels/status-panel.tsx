@@ -1,6 +1,6 @@
 /** The cluster's status in one sentence, and its algorithms. */
 
-import { describeSetup } from '../../../../shared/monitor/steps/algorithms.ts';
+import { describeSetup } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { type StatusLine as StatusSummary, statusLineOf } from '../../data/analysis/status-line.ts';
 import { showsClocks } from '../../data/state/display.ts';
 import { store } from '../../data/state/model.ts';

@@ -6,7 +6,7 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
-import { formatCount, formatTimeSpan } from '../../../../shared/monitor/steps/format.ts';
+import { formatCount, formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
 import { everyFrame, isThrottled } from '../../data/state/animation.ts';
 import { fittedSpan } from '../../data/state/diagram-span.ts';
 import { shownFamilies } from '../../data/state/display.ts';

@@ -5,10 +5,10 @@
  */
 
 import { type Problem, type Severity, splitByStanding, worstOf } from '../../../../shared/checkers/standing.ts';
-import { summarisedProblemsOf } from '../../../../shared/monitor/frames/caveats.ts';
 import { findRivals } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { formatTimeSpan } from '../../../../shared/monitor/steps/format.ts';
+import { summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
+import { formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement, describeInFull } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { describeFault } from '../../text/faults.ts';

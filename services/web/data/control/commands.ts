@@ -9,7 +9,7 @@ import { describeExactly } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { holderWord, meansHolder } from '../../../../shared/monitor/commands/holder.ts';
 import type { FaultView, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { titleOf } from '../../../../shared/monitor/steps/algorithms.ts';
+import { titleOf } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { describeRepair } from '../../../../shared/runtime/sentences/step-repair.ts';
 import { describeFault } from '../../text/faults.ts';
 

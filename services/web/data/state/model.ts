@@ -2,7 +2,7 @@
 
 import { batch, computed, effect, signal } from '@preact/signals';
 import { wallTimeAt } from '../../../../shared/core/wall-clock.ts';
-import { formatTimeOfDay } from '../../../../shared/monitor/steps/format.ts';
+import { formatTimeOfDay } from '../../../../shared/monitor/sentences/format.ts';
 import { assignHues, ledgerHue } from '../../../../shared/monitor/steps/hues.ts';
 import { createSimulationPlayback } from '../playback/playhead.ts';
 import { runProgress } from '../playback/run-progress.ts';

@@ -16,7 +16,7 @@ import type {
   StateView,
 } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Journal } from '../../../../shared/monitor/journal/journal.ts';
-import { setCatalogue } from '../../../../shared/monitor/steps/algorithms.ts';
+import { setCatalogue } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { Reclaims } from '../../../../shared/runtime/sentences/reclaims.ts';
 import { transitionsBetween } from '../../text/changes.ts';
 import { Curves } from '../history/curves.ts';

@@ -2,7 +2,12 @@
 
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { formatEstimate, formatPpm, formatSigned, formatTrueOffset } from '../../../../shared/monitor/steps/format.ts';
+import {
+  formatEstimate,
+  formatPpm,
+  formatSigned,
+  formatTrueOffset,
+} from '../../../../shared/monitor/sentences/format.ts';
 import { Crown, StatusIcon } from '../../components/widgets/icons.tsx';
 import { NodeId } from '../../components/widgets/node-id.tsx';
 import { Term } from '../../components/widgets/term.tsx';

@@ -6,7 +6,7 @@ import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { algorithmOf } from '../../../../shared/monitor/journal/corrections.ts';
 import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
-import { titleOf } from '../../../../shared/monitor/steps/algorithms.ts';
+import { titleOf } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { clocks, store } from '../../data/state/model.ts';

@@ -1,6 +1,6 @@
 /** The settings of the running synchronisation. Each control shows what runs, because a switch may yet be refused. */
 
-import { formatTimeSpan } from '../../../../shared/monitor/steps/format.ts';
+import { formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
 import { SendButton } from '../../components/widgets/send-button.tsx';
 import { periodCommand, rateCorrectionCommand, syncCommand } from '../../data/control/commands.ts';
 import { requestCommand } from '../../data/control/operator.ts';

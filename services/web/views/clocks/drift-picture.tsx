@@ -5,7 +5,7 @@ import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { type PresentOffsets, presentOffsetsOf } from '../../../../shared/monitor/frames/present-offsets.ts';
 import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
-import { formatPpm, formatSigned } from '../../../../shared/monitor/steps/format.ts';
+import { formatPpm, formatSigned } from '../../../../shared/monitor/sentences/format.ts';
 import { Crown } from '../../components/widgets/icons.tsx';
 import { minuteUs } from '../../data/analysis/last-minute.ts';
 import { clocks, store } from '../../data/state/model.ts';

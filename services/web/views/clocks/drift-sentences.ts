@@ -2,7 +2,7 @@
 
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { formatPerMinute, formatPpm, formatTimeSpan } from '../../../../shared/monitor/steps/format.ts';
+import { formatPerMinute, formatPpm, formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
 import { haveCommonRate } from '../../data/analysis/clock-rates.ts';
 
 /** What one correction of an algorithm is called. */

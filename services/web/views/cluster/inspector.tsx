@@ -8,7 +8,7 @@ import {
   formatSigned,
   formatTermNumber,
   formatTrueOffset,
-} from '../../../../shared/monitor/steps/format.ts';
+} from '../../../../shared/monitor/sentences/format.ts';
 import { quorumOf } from '../../components/network-graph/structure.ts';
 import { RecentEvents } from '../../components/panels/recent-events.tsx';
 import { NodeId } from '../../components/widgets/node-id.tsx';

@@ -2,10 +2,10 @@
 
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
 import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
-import { describeLastRejoin } from '../../../../shared/monitor/frames/changes.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { LimitsView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { formatCount, formatLimits, formatTermNumber } from '../../../../shared/monitor/steps/format.ts';
+import { describeLastRejoin } from '../../../../shared/monitor/sentences/changes.ts';
+import { formatCount, formatLimits, formatTermNumber } from '../../../../shared/monitor/sentences/format.ts';
 import { PartitionButton } from '../../components/operate/partition.tsx';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
 import { TableHead } from '../../components/widgets/table-head.tsx';

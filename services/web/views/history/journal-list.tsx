@@ -2,11 +2,11 @@
 
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
-import { describeChangeInFull } from '../../../../shared/monitor/frames/changes.ts';
 import type { Episode } from '../../../../shared/monitor/journal/episodes.ts';
 import { maxChanges, maxEpisodes } from '../../../../shared/monitor/journal/journal.ts';
+import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
+import { formatCount } from '../../../../shared/monitor/sentences/format.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
-import { formatCount } from '../../../../shared/monitor/steps/format.ts';
 import type { Cast } from '../../../../shared/monitor/steps/story.ts';
 import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';

@@ -5,8 +5,8 @@ import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts
 import { absentNodesOf, explainWaits } from '../../../../shared/monitor/frames/waits.ts';
 import type { Crash, LockEntry } from '../../../../shared/monitor/journal/episodes.ts';
 import { hasEntered, lockEpisodeUpTo } from '../../../../shared/monitor/journal/lock-record.ts';
-import { formatTimeSpan } from '../../../../shared/monitor/steps/format.ts';
-import { describeCrash, describeLockStep } from '../../../../shared/monitor/steps/lock/sentences.ts';
+import { formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
+import { describeCrash, describeLockStep } from '../../../../shared/monitor/sentences/lock.ts';
 import { nameOf, store } from '../../data/state/model.ts';
 import { Picture } from '../overview/picture.tsx';
 import { isDismissed, type KeptEpisode } from './kept-episode.ts';

@@ -8,7 +8,7 @@ import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts
 import { absentNodesOf, describeObstacle } from '../../../../shared/monitor/frames/waits.ts';
 import type { LockEntry as Entry, Overlap } from '../../../../shared/monitor/journal/episodes.ts';
 import { hasEnded, hasEntered } from '../../../../shared/monitor/journal/lock-record.ts';
-import { hasCoordinator } from '../../../../shared/monitor/steps/algorithms.ts';
+import { hasCoordinator } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { findDeadlock, findLongWait } from '../../data/analysis/conditions.ts';
 import { isStalled, presentScene, type Scene } from './scene.ts';
 

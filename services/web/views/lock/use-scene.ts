@@ -3,7 +3,7 @@
 import { absentNodesOf } from '../../../../shared/monitor/frames/waits.ts';
 import type { LockEntry as Entry } from '../../../../shared/monitor/journal/episodes.ts';
 import { hasEnded, hasEntered } from '../../../../shared/monitor/journal/lock-record.ts';
-import { hasCoordinator } from '../../../../shared/monitor/steps/algorithms.ts';
+import { hasCoordinator } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { knowsMessagesOf, ownMessagesOf } from '../../../../shared/monitor/steps/lock/entry.ts';
 import { store } from '../../data/state/model.ts';
 import { steadyUs } from '../part-view/steady.ts';

@@ -1,8 +1,8 @@
 /** Lays out the chart of the last minute. Lengths are in pixels, and times in microseconds. */
 
 import { median } from '../../../../shared/core/maths.ts';
-import { describeChangeInFull } from '../../../../shared/monitor/frames/changes.ts';
 import type { Change } from '../../../../shared/monitor/journal/episodes.ts';
+import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
 import { formatterFor } from '../../../../shared/monitor/steps/arithmetic.ts';
 import { formatOffset, rowHeight, spreadOut, widthOf } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
 import type { Cast } from '../../../../shared/monitor/steps/story.ts';

@@ -2,11 +2,11 @@
 import { useSignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import type { Election } from '../../../../shared/monitor/journal/episodes.ts';
-import { describeRule, findAlgorithm, titleOf } from '../../../../shared/monitor/steps/algorithms.ts';
+import { describeRule, findAlgorithm, titleOf } from '../../../../shared/monitor/sentences/algorithms.ts';
+import { describeOutcome } from '../../../../shared/monitor/sentences/election.ts';
 import { describeStep } from '../../../../shared/monitor/steps/arrows.ts';
 import { electionUpTo, isRunning, isStartUp, winsOf } from '../../../../shared/monitor/steps/election/diagram.ts';
 import { drawElection } from '../../../../shared/monitor/steps/election/drawn.ts';
-import { describeOutcome } from '../../../../shared/monitor/steps/election/outcome.ts';
 import { maxRingSize } from '../../../../shared/monitor/steps/election/ring.ts';
 import { tellElection } from '../../../../shared/monitor/steps/election/story.ts';
 import type { StepDiagram } from '../../../../shared/simulation/diagram/types.ts';

@@ -1,9 +1,9 @@
 /** The Overview's picture of the members: who leads, who follows whom, and who is down. */
 
 import { useLayoutEffect } from 'preact/hooks';
-import { describeChange, describeLastRejoin } from '../../../../shared/monitor/frames/changes.ts';
 import { isLeading, leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { describeChange, describeLastRejoin } from '../../../../shared/monitor/sentences/changes.ts';
 import { Crown, statusIcons } from '../../components/widgets/icons.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
 import { killCommand, type OperatorCommand, restartCommand, resumeCommand } from '../../data/control/commands.ts';

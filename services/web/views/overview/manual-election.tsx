@@ -1,7 +1,7 @@
 /** In a cluster whose elections start only on command, this stands in place of the last election until the user starts one. */
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Election } from '../../../../shared/monitor/journal/episodes.ts';
-import { describeRule } from '../../../../shared/monitor/steps/algorithms.ts';
+import { describeRule } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { describeAbsent } from '../../data/analysis/conditions.ts';
 import { electCommand } from '../../data/control/commands.ts';
 import { absentMembersOf } from './leader.tsx';

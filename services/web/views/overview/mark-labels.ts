@@ -1,10 +1,10 @@
 /** The labels of the chart's marks. Several must fit side by side, so each has only a few words. */
 
 import type { NameOf } from '../../../../shared/core/text/names.ts';
-import { describeChange } from '../../../../shared/monitor/frames/changes.ts';
 import type { Change } from '../../../../shared/monitor/journal/episodes.ts';
-import { titleOf } from '../../../../shared/monitor/steps/algorithms.ts';
-import { formatTimeSpan } from '../../../../shared/monitor/steps/format.ts';
+import { titleOf } from '../../../../shared/monitor/sentences/algorithms.ts';
+import { describeChange } from '../../../../shared/monitor/sentences/changes.ts';
+import { formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
 
 function labelSwitch({ events: [event], before }: Change): string | undefined {
   if (event?.kind !== 'node.switched') return undefined;

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { describeAge } from '../../../../shared/core/text/duration.ts';
-import { unbroken } from '../../../../shared/monitor/steps/format.ts';
+import { unbroken } from '../../../../shared/monitor/sentences/format.ts';
 import { SendButton } from '../../components/widgets/send-button.tsx';
 import { simulatorApi } from '../../data/connection/api.ts';
 import type { OperatorCommand } from '../../data/control/commands.ts';

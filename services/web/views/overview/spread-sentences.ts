@@ -1,7 +1,7 @@
 /** The words above the chart of the clocks: the measured spread, beside the textbook's bound. */
 
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { formatTimeSpan, unbroken } from '../../../../shared/monitor/steps/format.ts';
+import { formatTimeSpan, unbroken } from '../../../../shared/monitor/sentences/format.ts';
 import type { Agreement } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { hasLargeDrifts } from '../../data/analysis/clock-rates.ts';

@@ -3,9 +3,9 @@
 import { type Problem, worstOf } from '../../../../shared/checkers/standing.ts';
 import { isSilent } from '../../../../shared/core/node-state.ts';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
-import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/frames/caveats.ts';
 import { describeOverlap, findRivals, holdersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import type { StatusLine } from '../../data/analysis/status-line.ts';
 import { describeOngoing, describePast } from '../../text/problems.ts';

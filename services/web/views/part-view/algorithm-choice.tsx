@@ -1,6 +1,6 @@
 /** The list with which a view switches its own algorithm. */
 
-import { titleOf } from '../../../../shared/monitor/steps/algorithms.ts';
+import { titleOf } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { switchCommand } from '../../data/control/commands.ts';
 import { requestCommand } from '../../data/control/operator.ts';
 import { store } from '../../data/state/model.ts';

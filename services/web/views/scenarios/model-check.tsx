@@ -4,7 +4,7 @@
  */
 
 import { signal, useSignal } from '@preact/signals';
-import { findAlgorithm } from '../../../../shared/monitor/steps/algorithms.ts';
+import { findAlgorithm } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { Checkbox, Field } from '../../components/widgets/form-dialog.tsx';
 import { Select } from '../../components/widgets/select.tsx';
 import type { FromWorker } from '../../data/simulation/experiment/messages.ts';

@@ -1,8 +1,9 @@
 /** The journal's changes and its new leaders, as a short list that explains the verdicts. */
-import { describeChangeInFull } from '../../../../shared/monitor/frames/changes.ts';
+
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Change, Election, JournalPart } from '../../../../shared/monitor/journal/episodes.ts';
-import { type Tone, toWebSentence } from '../../../../shared/monitor/steps/event-sentences.ts';
+import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
+import { type Tone, toWebSentence } from '../../../../shared/monitor/sentences/events.ts';
 
 export interface Incident {
   readonly atUs: number;

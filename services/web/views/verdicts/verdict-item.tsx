@@ -9,9 +9,9 @@ import {
   type Verdict,
 } from '../../../../shared/checkers/verdict.ts';
 import { type Assumption, assumptions } from '../../../../shared/core/assumptions.ts';
-import { isSkipped } from '../../../../shared/monitor/frames/caveats.ts';
-import { titleOf } from '../../../../shared/monitor/steps/algorithms.ts';
-import { toLogSentence, toWebSentence } from '../../../../shared/monitor/steps/event-sentences.ts';
+import { titleOf } from '../../../../shared/monitor/sentences/algorithms.ts';
+import { isSkipped } from '../../../../shared/monitor/sentences/caveats.ts';
+import { toLogSentence, toWebSentence } from '../../../../shared/monitor/sentences/events.ts';
 import { StatusIcon } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
 import { canShowInstant, showInstant } from '../../data/control/past-links.ts';

@@ -3,9 +3,9 @@
 import { type Problem, splitByStanding } from '../../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
-import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/frames/caveats.ts';
 import { withoutOutdated } from '../../../../shared/monitor/frames/leaders.ts';
-import type { Tone } from '../../../../shared/monitor/steps/event-sentences.ts';
+import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
+import type { Tone } from '../../../../shared/monitor/sentences/events.ts';
 import { currentStatusSentence } from '../../components/panels/status-panel.tsx';
 import { StatusIcon, statusIcons } from '../../components/widgets/icons.tsx';
 import { canShowInstant, showInstant } from '../../data/control/past-links.ts';

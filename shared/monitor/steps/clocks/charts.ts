@@ -2,8 +2,8 @@
 
 import { formatAll } from '../../../core/text/plural.ts';
 import { niceStep } from '../../../simulation/diagram/scale.ts';
-import { describeChange, isEmptySwitch } from '../../frames/changes.ts';
 import type { Change, ClockSample, ClockStart, Convergence, JournalPart } from '../../journal/episodes.ts';
+import { describeChange, isEmptySwitch } from '../../sentences/changes.ts';
 import type { ChartLabel, ChartLine, ChartPicture } from '../pictures.ts';
 import type { Cast } from '../story.ts';
 import { formatOffset } from './draw-chart.ts';

@@ -2,9 +2,9 @@
 
 import { formatElapsed } from '../../../core/text/duration.ts';
 import type { CloseUp } from '../../journal/episodes.ts';
-import { titleOf } from '../algorithms.ts';
+import { titleOf } from '../../sentences/algorithms.ts';
+import { unbroken } from '../../sentences/format.ts';
 import { formatterFor } from '../arithmetic.ts';
-import { unbroken } from '../format.ts';
 import type { ChartPicture } from '../pictures.ts';
 import type { Cast, StoryStep } from '../story.ts';
 import { offsetTitle, ticksOf } from './charts.ts';

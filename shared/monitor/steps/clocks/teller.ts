@@ -3,7 +3,7 @@
 import { formatAll, pluralise } from '../../../core/text/plural.ts';
 import { spreadOf } from '../../../runtime/clock-agreement.ts';
 import { type Convergence, isScramble, type RoundCount } from '../../journal/episodes.ts';
-import { formatTimeSpan, unbroken } from '../format.ts';
+import { formatTimeSpan, unbroken } from '../../sentences/format.ts';
 import type { Cast, StoryStep, Teller } from '../story.ts';
 import { chartOf } from './charts.ts';
 import { roundOffset } from './draw-chart.ts';

@@ -10,9 +10,9 @@ import { sameStepUs } from '../../../simulation/diagram/in-order.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../simulation/diagram/types.ts';
 import type { Election, ElectionStart, Period, RecordedMessage } from '../../journal/episodes.ts';
 import { isCutOff } from '../../journal/sides.ts';
-import { findAlgorithm, purposeOf } from '../algorithms.ts';
+import { findAlgorithm, purposeOf } from '../../sentences/algorithms.ts';
+import { formatTimeSpan } from '../../sentences/format.ts';
 import { arrowOf } from '../arrows.ts';
-import { formatTimeSpan } from '../format.ts';
 import { absenceBarOf, absenceMarksOf, periodBarOf, splitLanes, type Wording, word } from '../periods.ts';
 import { arrivalOf } from '../pictures.ts';
 

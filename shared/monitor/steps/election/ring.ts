@@ -3,7 +3,7 @@ import { messageNameOf } from '../../../core/message-names.ts';
 import { formatAll } from '../../../core/text/plural.ts';
 import type { Arrow } from '../../../simulation/diagram/types.ts';
 import type { Election, RecordedMessage } from '../../journal/episodes.ts';
-import { purposeOf } from '../algorithms.ts';
+import { purposeOf } from '../../sentences/algorithms.ts';
 import { arrowOf, describeOutcomes, describeStep } from '../arrows.ts';
 import { type GroupPicture, maxLabelledSize, type RingPicture } from '../pictures.ts';
 import type { StoryStep } from '../story.ts';

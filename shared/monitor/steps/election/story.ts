@@ -1,13 +1,13 @@
 /** The story of an election: the groups of its diagram, or the way of one list round the ring, and then its cost. */
 import { messageNameOf } from '../../../core/message-names.ts';
 import type { Election, RecordedMessage } from '../../journal/episodes.ts';
-import { findAlgorithm, titleOf } from '../algorithms.ts';
+import { findAlgorithm, titleOf } from '../../sentences/algorithms.ts';
+import { describeCause, describeHeal, describeOutcome } from '../../sentences/election.ts';
 import { tellGroups } from '../arrows.ts';
 import type { Picture } from '../pictures.ts';
 import { type Story, type StoryStep, sumMessages } from '../story.ts';
 import { electionUpTo, isRunning } from './diagram.ts';
 import type { DrawnElection } from './drawn.ts';
-import { describeCause, describeHeal, describeOutcome } from './outcome.ts';
 import { maxRingSize, ringStepsOf } from './ring.ts';
 
 const namesOf = (messages: readonly RecordedMessage[]): readonly string[] =>

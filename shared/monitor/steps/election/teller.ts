@@ -1,8 +1,8 @@
 import type { Election } from '../../journal/episodes.ts';
+import { describeInFull, describeOutcome } from '../../sentences/election.ts';
 import type { Cast, Teller } from '../story.ts';
 import { isRunning } from './diagram.ts';
 import { type DrawnElection, drawElection } from './drawn.ts';
-import { describeInFull, describeOutcome } from './outcome.ts';
 import { countByKind, tellElection } from './story.ts';
 
 const whole = Number.POSITIVE_INFINITY;

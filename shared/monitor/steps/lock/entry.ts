@@ -13,11 +13,11 @@ import {
   knowsRequest,
   type LockSource,
 } from '../../journal/lock-record.ts';
-import { hasCoordinator, hasToken, purposeOf, senderOf } from '../algorithms.ts';
-import { formatTimeSpan } from '../format.ts';
+import { hasCoordinator, hasToken, purposeOf, senderOf } from '../../sentences/algorithms.ts';
+import { formatTimeSpan } from '../../sentences/format.ts';
+import { describeLockStep, listNodes } from '../../sentences/lock.ts';
 import type { Cast, StoryStep, Teller } from '../story.ts';
 import { leads } from './pictures.ts';
-import { describeLockStep, listNodes } from './sentences.ts';
 import { tellLock } from './story.ts';
 import { diagramOf, type LockArrow, messagesInSpan, timelineOf } from './timeline.ts';
 

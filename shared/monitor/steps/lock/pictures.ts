@@ -3,7 +3,7 @@
 import type { Entry as Algorithm } from '../../../runtime/node/catalogue.ts';
 import type { LockEntry as Entry, RecordedMessage as Message } from '../../journal/episodes.ts';
 import { knowsRequest, never } from '../../journal/lock-record.ts';
-import { purposeOf } from '../algorithms.ts';
+import { purposeOf } from '../../sentences/algorithms.ts';
 import { type LessonNode, maxLabelledSize, type RingPicture, startingWith } from '../pictures.ts';
 import type { LockGroup, Timeline } from './timeline.ts';
 

@@ -3,15 +3,15 @@
 import type { NameOf } from '../../../core/text/names.ts';
 import type { LockEpisode, OrdinaryEntry } from '../../journal/episodes.ts';
 import { knowsRequest } from '../../journal/lock-record.ts';
-import { describeRule, findAlgorithm, hasCoordinator, hasToken, titleOf } from '../algorithms.ts';
+import { describeRule, findAlgorithm, hasCoordinator, hasToken, titleOf } from '../../sentences/algorithms.ts';
+import { formatCount, formatTimeSpan } from '../../sentences/format.ts';
+import { describeLockStep, listNodes } from '../../sentences/lock.ts';
 import { describeStep, wordStep } from '../arrows.ts';
 import { maxRingSize } from '../election/ring.ts';
-import { formatCount, formatTimeSpan } from '../format.ts';
 import { pageOf } from '../pages.ts';
 import type { Picture } from '../pictures.ts';
 import type { Cast, Story, StoryStep } from '../story.ts';
 import { drawLock, findToken, momentOf } from './pictures.ts';
-import { describeLockStep, listNodes } from './sentences.ts';
 import type { LockGroup, Timeline } from './timeline.ts';
 
 const titles = { entry: 'an entry', crowd: 'competing requests', crash: 'a crash', overlap: 'two holders' } as const;

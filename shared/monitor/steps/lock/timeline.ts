@@ -2,7 +2,7 @@ import { type Step, stepsFor } from '../../../simulation/diagram/in-groups.ts';
 import type { Arrow, Bar, Mark, StepDiagram } from '../../../simulation/diagram/types.ts';
 import type { LockEntry, LockRecord, LockStep, RecordedMessage, Span } from '../../journal/episodes.ts';
 import { knowsRequest, never } from '../../journal/lock-record.ts';
-import { purposeOf } from '../algorithms.ts';
+import { purposeOf } from '../../sentences/algorithms.ts';
 import { arrowOf } from '../arrows.ts';
 import { absenceMarksOf } from '../periods.ts';
 import type { Cast } from '../story.ts';

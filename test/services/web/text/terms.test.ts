@@ -4,7 +4,7 @@ import { nameWithId } from '../../../../services/web/text/nodes.ts';
 import { stateWords } from '../../../../services/web/text/states.ts';
 import { definitions, markTerms } from '../../../../services/web/text/terms.ts';
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
-import { describeSetup, setCatalogue } from '../../../../shared/monitor/steps/algorithms.ts';
+import { describeSetup, setCatalogue } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';
 
 it('uses only terms and states of the glossary', () => {

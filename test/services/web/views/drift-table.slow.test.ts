@@ -5,8 +5,8 @@ import { haveCommonRate } from '../../../../services/web/data/analysis/clock-rat
 import { Store } from '../../../../services/web/data/state/store.ts';
 import { findMainCorrection, listDecisions } from '../../../../services/web/views/clocks/corrections.ts';
 import { describeFastestDrift, explainCorrections } from '../../../../services/web/views/clocks/drift-sentences.ts';
-import { describeLastRejoin } from '../../../../shared/monitor/frames/changes.ts';
 import { presentOffsetsOf } from '../../../../shared/monitor/frames/present-offsets.ts';
+import { describeLastRejoin } from '../../../../shared/monitor/sentences/changes.ts';
 import { createSimulatedConsole } from '../../../helpers/browser/simulated-console.ts';
 
 function openAfter(lab, seconds) {

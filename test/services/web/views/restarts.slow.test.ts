@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { listStops } from '../../../../services/web/data/analysis/stops.ts';
 import { findMainCorrection } from '../../../../services/web/views/clocks/corrections.ts';
-import { describeLastRejoin } from '../../../../shared/monitor/frames/changes.ts';
+import { describeLastRejoin } from '../../../../shared/monitor/sentences/changes.ts';
+import { toWebSentence } from '../../../../shared/monitor/sentences/events.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { explainCorrection } from '../../../../shared/monitor/steps/clocks/explain.ts';
-import { toWebSentence } from '../../../../shared/monitor/steps/event-sentences.ts';
 import { storeWithRealDrifts } from '../../../helpers/browser/simulated-store.ts';
 
 describe.each(['bully', 'ring'])('a restart under %s', (election) => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { describeChangeInFull } from '../../../../shared/monitor/frames/changes.ts';
 import { JournalWriter } from '../../../../shared/monitor/journal/writer.ts';
-import { setCatalogue } from '../../../../shared/monitor/steps/algorithms.ts';
+import { setCatalogue } from '../../../../shared/monitor/sentences/algorithms.ts';
+import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
 import { partitionTeller } from '../../../../shared/monitor/steps/partition.ts';
 import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';
 import { mutexConfigOf, nodeConfig } from '../../../../shared/runtime/tuning.ts';

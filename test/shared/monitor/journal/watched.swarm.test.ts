@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { progressLogger } from '../../../../services/console/progress-log.ts';
 import { stream } from '../../../../shared/core/random.ts';
-import { setCatalogue } from '../../../../shared/monitor/steps/algorithms.ts';
+import { setCatalogue } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';

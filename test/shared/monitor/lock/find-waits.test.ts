@@ -4,8 +4,8 @@ import { findDeadlock } from '../../../../services/web/data/analysis/conditions.
 import { sourceOf } from '../../../../services/web/views/lock/source.ts';
 import { locks } from '../../../../shared/algorithms/locks/index.ts';
 import { describeWaits, explainWaits } from '../../../../shared/monitor/frames/waits.ts';
-import { toLogSentence } from '../../../../shared/monitor/steps/event-sentences.ts';
-import { describeLockStep } from '../../../../shared/monitor/steps/lock/sentences.ts';
+import { toLogSentence } from '../../../../shared/monitor/sentences/events.ts';
+import { describeLockStep } from '../../../../shared/monitor/sentences/lock.ts';
 import { storeAfterFile } from '../../../helpers/browser/simulated-store.ts';
 
 const file = (span, mutex, timeline, ...more) =>

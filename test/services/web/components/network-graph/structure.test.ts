@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { quorumOf, ringsOf, treeOf } from '../../../../../services/web/components/network-graph/structure.ts';
 import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
 import { nodeId } from '../../../../../shared/core/protocol.ts';
-import { setCatalogue } from '../../../../../shared/monitor/steps/algorithms.ts';
+import { setCatalogue } from '../../../../../shared/monitor/sentences/algorithms.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 import { structureOf } from '../../../../../shared/runtime/view.ts';
 

@@ -9,7 +9,7 @@ import { Messages } from '../../../../../services/web/data/history/messages.ts';
 import { SnapshotHistory } from '../../../../../services/web/data/history/snapshots.ts';
 import { families } from '../../../../../services/web/styles/message-style.ts';
 import type { ConsoleEvent } from '../../../../../shared/monitor/frames/live-frames.ts';
-import { setCatalogue } from '../../../../../shared/monitor/steps/algorithms.ts';
+import { setCatalogue } from '../../../../../shared/monitor/sentences/algorithms.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 
 const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Store } from '../../../../../services/web/data/state/store.ts';
-import { toLogSentence } from '../../../../../shared/monitor/steps/event-sentences.ts';
+import { toLogSentence } from '../../../../../shared/monitor/sentences/events.ts';
 import { event, hello, nodeView, stateView, tick } from '../../../../helpers/unit/frames.ts';
 
 let store: Store;

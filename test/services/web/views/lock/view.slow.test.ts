@@ -10,8 +10,8 @@ import { entriesUpTo, sourceOf } from '../../../../../services/web/views/lock/so
 import { lockLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
 import { describeFaults, partStatusOf } from '../../../../../services/web/views/part-view/part-status.ts';
 import { explainWaits } from '../../../../../shared/monitor/frames/waits.ts';
+import { describeLockStep } from '../../../../../shared/monitor/sentences/lock.ts';
 import { ownMessagesOf } from '../../../../../shared/monitor/steps/lock/entry.ts';
-import { describeLockStep } from '../../../../../shared/monitor/steps/lock/sentences.ts';
 import { switchable } from '../../../../../shared/runtime/node/switch-arguments.ts';
 import { layOutInOrder } from '../../../../../shared/simulation/diagram/in-order.ts';
 import { tellEntry } from '../../../../helpers/browser/lock-entries.ts';

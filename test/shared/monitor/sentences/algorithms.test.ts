@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeRule, setCatalogue } from '../../../../shared/monitor/steps/algorithms.ts';
+import { describeRule, setCatalogue } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';
 
 it("shows an algorithm's title and rule", () => {

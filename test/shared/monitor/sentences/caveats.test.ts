@@ -1,7 +1,7 @@
 /** The caveats shown above all results: the accuracy of true time, and nodes of another version. */
 import { describe, expect, it } from 'vitest';
-import { caveatsOf, maxHostSkewUs } from '../../../../shared/monitor/frames/caveats.ts';
 import type { HostView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { caveatsOf, maxHostSkewUs } from '../../../../shared/monitor/sentences/caveats.ts';
 
 const host = (maximumUs: number | null, source: HostView['source'] = 'chronyd'): HostView => ({
   nodes: ['kmc'],

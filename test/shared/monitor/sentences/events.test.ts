@@ -1,6 +1,6 @@
 /** Tests the log sentence of each notable event, and that other events have none. */
 import { describe, expect, it } from 'vitest';
-import { type Sentence, toLogSentence } from '../../../../shared/monitor/steps/event-sentences.ts';
+import { type Sentence, toLogSentence } from '../../../../shared/monitor/sentences/events.ts';
 import { event } from '../../../helpers/unit/frames.ts';
 
 const names = ['nobody', 'kmc', 'mit', 'tapmi', 'sols', 'master'];

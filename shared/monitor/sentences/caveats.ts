@@ -3,7 +3,7 @@
 import { type Problem, problemsOf } from '../../checkers/standing.ts';
 import type { Judgement, Verdict } from '../../checkers/verdict.ts';
 import { describeDuration } from '../../core/text/duration.ts';
-import type { HostView, NodeView, StateView } from './live-frames.ts';
+import type { HostView, NodeView, StateView } from '../frames/live-frames.ts';
 
 type Circumstances = Pick<StateView, 'isBusy' | 'unlistedId'>;
 

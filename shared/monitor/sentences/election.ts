@@ -1,16 +1,16 @@
 /** Words the cause and the outcome of an election. */
 
-import type { NameOf } from '../../../core/text/names.ts';
-import { formatAll, pluralise } from '../../../core/text/plural.ts';
-import { describeReason } from '../../../runtime/sentences/reasons.ts';
-import { describeChangeInFull, describeCuts } from '../../frames/changes.ts';
-import { describeWinners } from '../../frames/leaders.ts';
-import type { Election } from '../../journal/episodes.ts';
-import { isCutOff } from '../../journal/sides.ts';
-import { titleOf } from '../algorithms.ts';
-import { formatCount, formatTimeSpan } from '../format.ts';
-import { describeLeaders } from '../partition.ts';
-import { isRunning, rivalsOf } from './diagram.ts';
+import type { NameOf } from '../../core/text/names.ts';
+import { formatAll, pluralise } from '../../core/text/plural.ts';
+import { describeReason } from '../../runtime/sentences/reasons.ts';
+import { describeWinners } from '../frames/leaders.ts';
+import type { Election } from '../journal/episodes.ts';
+import { isCutOff } from '../journal/sides.ts';
+import { isRunning, rivalsOf } from '../steps/election/diagram.ts';
+import { describeLeaders } from '../steps/partition.ts';
+import { titleOf } from './algorithms.ts';
+import { describeChangeInFull, describeCuts } from './changes.ts';
+import { formatCount, formatTimeSpan } from './format.ts';
 
 /** The other nodes that led at its end, or else the partition. */
 function describeRivals(election: Election, nameOf: NameOf): readonly string[] {

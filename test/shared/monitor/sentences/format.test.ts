@@ -8,7 +8,7 @@ import {
   formatTermNumber,
   formatTimeOfDay,
   formatTimeSpan,
-} from '../../../../shared/monitor/steps/format.ts';
+} from '../../../../shared/monitor/sentences/format.ts';
 
 /** Replaces non-breaking spaces, so that the expected strings are easier to read. */
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');

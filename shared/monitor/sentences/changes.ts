@@ -3,13 +3,13 @@
 import type { NameOf } from '../../core/text/names.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import { switchedParts } from '../../runtime/sentences/events.ts';
+import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
 import { type Change, type Cut, syncSwitchOf } from '../journal/episodes.ts';
 import type { Journal } from '../journal/journal.ts';
 import { sidesOf } from '../journal/sides.ts';
-import { titleOf } from '../steps/algorithms.ts';
-import { toWebSentence } from '../steps/event-sentences.ts';
-import { formatSigned, formatTimeSpan } from '../steps/format.ts';
-import type { ConsoleEvent, ConsoleEventOf } from './records.ts';
+import { titleOf } from './algorithms.ts';
+import { toWebSentence } from './events.ts';
+import { formatSigned, formatTimeSpan } from './format.ts';
 
 const maxNames = 3;
 
