@@ -8,7 +8,6 @@ import type { WallClock } from '../../shared/core/wall-clock.ts';
 import { recordProcessFault } from '../../shared/monitor/commands/process-commands.ts';
 import { containerCommand } from '../../shared/monitor/frames/shell-commands.ts';
 import { Monitor } from '../../shared/monitor/monitor.ts';
-import { catalogue } from '../../shared/runtime/node/catalogue.ts';
 import { switchable } from '../../shared/runtime/node/switch-arguments.ts';
 import { structureOf } from '../../shared/runtime/view.ts';
 import { bootId, trueNow as nowUs, wallNow } from '../common/clock.ts';
@@ -124,7 +123,6 @@ async function run(config: Config): Promise<void> {
       grafana: config.grafanaUrl,
       epoch,
       choices: switchable,
-      catalogue,
       scenarios: runnableScenarios(cluster),
       structure: structureOf(monitor.lock, membersOf(cluster)),
       ring: monitor.ring,

@@ -2,8 +2,6 @@
 
 import { Journal } from '../../shared/monitor/journal/journal.ts';
 import { firstSetupOf, RunJournal } from '../../shared/monitor/journal/run-journal.ts';
-import { setCatalogue } from '../../shared/monitor/sentences/algorithms.ts';
-import { catalogue } from '../../shared/runtime/node/catalogue.ts';
 import { replayOf } from '../../shared/simulation/replay/replay.ts';
 import { endOf } from '../../shared/simulation/scenario/scenario.ts';
 import { writeRecord } from '../../shared/teaching/exercises/record.ts';
@@ -42,6 +40,5 @@ export async function exportRun(
   flags: ClusterFlags,
 ): Promise<string> {
   const run = await (path === undefined ? fetchRun(flags) : readRun(path));
-  setCatalogue(catalogue);
   return format === 'report' ? writeRecord([writeRunReport(run)]) : writeOffsets(run);
 }

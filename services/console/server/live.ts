@@ -39,7 +39,6 @@ export interface LiveOptions {
     | 'grafana'
     | 'epoch'
     | 'choices'
-    | 'catalogue'
     | 'scenarios'
     | 'structure'
     | 'ring'

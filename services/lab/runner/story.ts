@@ -5,7 +5,6 @@ import { formatAll, formatTimes, pluralise } from '../../../shared/core/text/plu
 import { printable } from '../../../shared/core/text/printable.ts';
 import type { Change, Episode } from '../../../shared/monitor/journal/episodes.ts';
 import type { Journal } from '../../../shared/monitor/journal/journal.ts';
-import { setCatalogue } from '../../../shared/monitor/sentences/algorithms.ts';
 import { describeChangeInFull } from '../../../shared/monitor/sentences/changes.ts';
 import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { isRunning } from '../../../shared/monitor/steps/election/diagram.ts';
@@ -16,7 +15,6 @@ import { explainLinkFault } from '../../../shared/runtime/faults/descriptions.ts
 import { nodeOf } from '../../../shared/runtime/faults/intervals.ts';
 import { suspends, takesDown } from '../../../shared/runtime/faults/overlap.ts';
 import { isLinkFault } from '../../../shared/runtime/faults/types.ts';
-import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
 import {
   endOf,
@@ -66,7 +64,6 @@ function listLines(run: RunStart, journal: Journal, events: EventLines): readonl
   const steps = Object.groupBy(events.lines, (line) => (isIn(stops, line) ? 'last' : 'other'));
   const tellEpisodes = (isTold: (kind: Episode['kind']) => boolean): readonly Line[] =>
     journal.episodes.filter(({ kind }) => isTold(kind)).flatMap((episode) => tellEpisode(episode, cast, scenario));
-  setCatalogue(catalogue);
   return [
     // A node takes its steps of an instant before it is paused or killed.
     ...(steps.last ?? []),

@@ -16,7 +16,6 @@ import type { WallClock } from '../../core/wall-clock.ts';
 import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import type { ClockRecord } from '../../runtime/clock-record.ts';
 import type { MessageCount } from '../../runtime/history.ts';
-import type { Catalogue } from '../../runtime/node/catalogue.ts';
 import type { Choice, Role } from '../../runtime/node/node.ts';
 import type { Slew } from '../../runtime/oracle.ts';
 import type { LockStructure } from '../../runtime/view.ts';
@@ -281,7 +280,6 @@ export interface HelloFrame extends Frame<'hello'>, WallClock {
   readonly can: Readonly<Record<string, CommandExecutor>> | null;
   /** The algorithms that the cluster can switch to, for each part of the setup. */
   readonly choices: Readonly<Record<Exclude<keyof Choice, 'period' | 'sync'>, readonly string[]>>;
-  readonly catalogue: Catalogue;
   /** The built-in scenarios whose timeline can run on this cluster. */
   readonly scenarios: readonly { readonly name: string; readonly title: string }[];
   /** The quorums or the tree, if the lock has a fixed structure. */

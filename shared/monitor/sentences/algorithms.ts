@@ -1,18 +1,12 @@
 import type { Purpose } from '../../core/descriptor.ts';
-import type { Catalogue, Entry } from '../../runtime/node/catalogue.ts';
+import { catalogue, type Entry } from '../../runtime/node/catalogue.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 
-let known: Catalogue = {};
-const senders = new Map<string, Entry>();
+const senders = new Map(
+  Object.values(catalogue).flatMap((entry) => Object.keys(entry.purposes).map((kind) => [kind, entry])),
+);
 
-/** Call this before the first state or message is shown. */
-export function setCatalogue(catalogue: Catalogue): void {
-  known = catalogue;
-  for (const entry of Object.values(catalogue))
-    for (const kind of Object.keys(entry.purposes)) senders.set(kind, entry);
-}
-
-export const findAlgorithm = (name: string | null | undefined): Entry | undefined => known[name ?? ''];
+export const findAlgorithm = (name: string | null | undefined): Entry | undefined => catalogue[name ?? ''];
 /** Returns the algorithm that sends this kind of message. Messages to and from the ledger belong to no algorithm. */
 export const senderOf = (kind: string): Entry | undefined => senders.get(kind);
 export const purposeOf = (kind: string): Purpose =>

@@ -1,4 +1,4 @@
-/** Tells any episode. Call `setCatalogue` first. */
+/** Tells any episode. */
 
 import type { Episode } from '../journal/episodes.ts';
 import { convergenceTeller } from './clocks/teller.ts';

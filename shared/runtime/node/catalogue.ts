@@ -1,7 +1,4 @@
-/**
- * The descriptors of all built-in algorithms as plain data. The web UI receives this catalogue and has no list of its
- * own.
- */
+/** The descriptors of all built-in algorithms as plain data, for code that may not import an algorithm. */
 import { clockAlgorithms } from '../../algorithms/clocks/index.ts';
 import { total } from '../../algorithms/elections/cost.ts';
 import type { ElectionDescriptor as Election } from '../../algorithms/elections/descriptor.ts';
@@ -27,9 +24,6 @@ export interface Entry {
   /** The worst case of an election. `messages[n - 1]` is the number of messages delivered among n members. */
   readonly worst?: Election['worst'] & { readonly messages: readonly number[] };
 }
-
-/** The entries by algorithm name. */
-export type Catalogue = Readonly<Record<string, Entry>>;
 
 const entryOf = (
   family: Entry['family'],
@@ -79,7 +73,8 @@ function electionOf(election: Election): Entry {
 
 const isBuiltIn = ({ name }: { readonly name: string }): boolean => name !== 'program';
 
-export const catalogue: Catalogue = Object.fromEntries([
+/** The entries by algorithm name. */
+export const catalogue: Readonly<Record<string, Entry>> = Object.fromEntries([
   ...Object.values(clockAlgorithms)
     .filter(isBuiltIn)
     .map((descriptor) => [descriptor.name, entryOf('clock', descriptor)]),

@@ -1,4 +1,4 @@
-/** Writes the report of a run, as an entry of a record. Call `setCatalogue` first. */
+/** Writes the report of a run, as an entry of a record. */
 
 import { release } from '../../core/release.ts';
 import { describeDuration, formatElapsed } from '../../core/text/duration.ts';

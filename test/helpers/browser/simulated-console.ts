@@ -19,7 +19,6 @@ import type { ConsoleEvent, SetupView } from '../../../shared/monitor/frames/liv
 import { Monitor } from '../../../shared/monitor/monitor.ts';
 import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import type { State } from '../../../shared/runtime/node/node.ts';
 import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
 import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
@@ -167,7 +166,6 @@ export function createSimulatedConsole({ members, ...overrides }: ClusterOverrid
       grafana: null,
       epoch: 1,
       choices: switchable,
-      catalogue,
       scenarios: runnableScenarios(cluster),
       structure: structureOf(mutex, sim.members),
       hasManualElections: scenario.election?.begins === 'manual',

@@ -7,10 +7,8 @@ import { fullNameOf, messageNameOf } from '../../../shared/core/message-names.ts
 import { stream } from '../../../shared/core/random.ts';
 import { Journal } from '../../../shared/monitor/journal/journal.ts';
 import { firstSetupOf } from '../../../shared/monitor/journal/run-journal.ts';
-import { setCatalogue } from '../../../shared/monitor/sentences/algorithms.ts';
 import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { clockLimitsOf } from '../../../shared/runtime/clock-limits.ts';
-import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { choices } from '../../../shared/runtime/node/switch-arguments.ts';
 import { configOf } from '../../../shared/simulation/scenario/scenario.ts';
 
@@ -64,7 +62,6 @@ export function journalRun(
 ) {
   const experiment = prepareExperiment({ scenario: scenario.name, seed, instead, edits }, [scenario]);
   if (!experiment.ok) throw new Error(experiment.errors.join());
-  setCatalogue(catalogue);
   const cluster = new SimulatedCluster(experiment);
   const journal = new Journal();
   while (cluster.uptoUs < spanS * 1e6 && !cluster.isOver)

@@ -6,11 +6,10 @@ import { JournalReader } from '../../../shared/monitor/journal/reader.ts';
 import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
 import { eventsForViewers } from '../../../shared/monitor/viewer-data.ts';
-import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 
 export function connectStore(cluster) {
   const store = new Store();
-  store.apply({ type: 'hello', cluster: cluster.nodes, world: 'docker', wallUs: 0, epoch: 1, catalogue }, 0);
+  store.apply({ type: 'hello', cluster: cluster.nodes, world: 'docker', wallUs: 0, epoch: 1 }, 0);
   let cursor = 0;
   const reader = new JournalReader();
   cluster.onTick = () => {

@@ -2,7 +2,6 @@
 import { serveLive } from '../../../services/console/server/live.ts';
 import { connectLive } from '../../../services/web/data/connection/live.ts';
 import { Store } from '../../../services/web/data/state/store.ts';
-import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { Program, VirtualSocket } from './virtual-network.ts';
 
 const operatorToken = 'operator';
@@ -14,7 +13,7 @@ export function startConsoleWithStream(cluster) {
     access: { operatorToken },
     monitor: cluster.monitor,
     pingMs: 500,
-    hello: { cluster: cluster.nodes, world: 'docker', epoch: cluster.sim.now(), catalogue },
+    hello: { cluster: cluster.nodes, world: 'docker', epoch: cluster.sim.now() },
     wallUs: () => 0,
     can: () => ({}),
   });

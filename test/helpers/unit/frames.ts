@@ -9,7 +9,6 @@ import type {
   StateFrame,
   StateView,
 } from '../../../shared/monitor/frames/live-frames.ts';
-import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { realLimits } from './clock-limits.ts';
 
 const synchronised: ClockView = {
@@ -72,7 +71,6 @@ export const hello: HelloFrame = {
   grafana: null,
   epoch: 1,
   can: null,
-  catalogue,
   choices: {
     election: ['bully', 'ring'],
     mode: ['classic', 'safe'],

@@ -16,7 +16,6 @@ import type {
   StateView,
 } from '../../../../shared/monitor/frames/live-frames.ts';
 import { Journal } from '../../../../shared/monitor/journal/journal.ts';
-import { setCatalogue } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { Reclaims } from '../../../../shared/runtime/sentences/reclaims.ts';
 import { transitionsBetween } from '../../text/changes.ts';
 import { Curves } from '../history/curves.ts';
@@ -136,7 +135,6 @@ export class Store {
   #handleHello(frame: HelloFrame): void {
     const before = this.hello.peek();
     this.hello.value = frame;
-    setCatalogue(frame.catalogue);
     if (before !== undefined && frame.epoch !== before.epoch)
       this.#handleNewConsole(frame.world !== 'browser' && Math.abs(frame.wallUs - before.wallUs) < sameClockUs);
     const now = frame.cluster.map((n) => n.name);

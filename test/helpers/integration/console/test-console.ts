@@ -85,7 +85,6 @@ export async function startTestConsole({
       world: 'processes',
       grafana: null,
       epoch: 1,
-      catalogue: {},
       choices: switchable,
       scenarios: [],
       structure: { quorums: {}, tree: [] },

@@ -4,8 +4,7 @@ import { nameWithId } from '../../../../services/web/text/nodes.ts';
 import { stateWords } from '../../../../services/web/text/states.ts';
 import { definitions, markTerms } from '../../../../services/web/text/terms.ts';
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
-import { describeSetup, setCatalogue } from '../../../../shared/monitor/sentences/algorithms.ts';
-import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';
+import { describeSetup } from '../../../../shared/monitor/sentences/algorithms.ts';
 
 it('uses only terms and states of the glossary', () => {
   const rows = readFileSync('docs/reference/glossary.md', 'utf8').matchAll(/^\| (.+?) \|/gm);
@@ -25,7 +24,6 @@ it('marks the first use of each term, prefers the longer term, and loses no text
 });
 
 it('gives messages their textbook names', () => {
-  setCatalogue(catalogue);
   expect(['ricart-agrawala.request', 'bully.ok', 'program.election.myVote'].map(messageNameOf)).toEqual([
     'REQUEST',
     'OK',
@@ -40,7 +38,6 @@ it('adds the id to a name, unless the name contains it', () => {
 });
 
 it('names the running algorithms, and leaves out the parts that are off', () => {
-  setCatalogue(catalogue);
   const setup = {
     number: 0,
     clock: 'berkeley',

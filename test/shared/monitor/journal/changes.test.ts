@@ -1,9 +1,7 @@
 import { expect, it } from 'vitest';
 import { JournalWriter } from '../../../../shared/monitor/journal/writer.ts';
-import { setCatalogue } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
 import { partitionTeller } from '../../../../shared/monitor/steps/partition.ts';
-import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';
 import { mutexConfigOf, nodeConfig } from '../../../../shared/runtime/tuning.ts';
 
 const setup = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'central' };
@@ -24,7 +22,6 @@ const changesOf = (lines) =>
 
 /** The sentences of the changes after the start. */
 function sentencesOf(lines) {
-  setCatalogue(catalogue);
   const sentenceOf = (change) => describeChangeInFull(change, (id) => 'abc'[id - 1]).replaceAll('\u00a0', ' ');
   return journalOf([...start, ...lines])
     .changes.slice(1)

@@ -2,10 +2,8 @@
 import { expect, it } from 'vitest';
 import { progressLogger } from '../../../../services/console/progress-log.ts';
 import { stream } from '../../../../shared/core/random.ts';
-import { setCatalogue } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
-import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';
 import { plain } from '../../../helpers/sim/stories.ts';
 import { clusterOf } from '../../../helpers/swarm/journal-run.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
@@ -13,7 +11,6 @@ import { WatchedCluster } from '../../../helpers/swarm/watched-cluster.ts';
 
 /** Each line is `[seconds, method of the cluster, ...arguments]`. Returns the last line of the log about each election. */
 function watch(seed, size, consoleS, lines, algorithm = 'bully') {
-  setCatalogue(catalogue);
   const { nodes, election } = clusterOf(size);
   const cluster = new WatchedCluster(seed, { nodes, election: { ...election, algorithm }, mutex: undefined });
   cluster.defersLinkFaults = true;

@@ -21,7 +21,6 @@ import { Monitor } from '../../../../../shared/monitor/monitor.ts';
 import type { NodeRecord } from '../../../../../shared/monitor/node-record.ts';
 import { eventsForViewers, splitState } from '../../../../../shared/monitor/viewer-data.ts';
 import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../../../../shared/runtime/history.ts';
-import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 import { switchable } from '../../../../../shared/runtime/node/switch-arguments.ts';
 import { structureOf } from '../../../../../shared/runtime/view.ts';
 import { scenarioConfigOf } from '../../../../../shared/simulation/formats/run-record.ts';
@@ -137,7 +136,6 @@ export class MonitorFeed {
       epoch,
       can,
       choices: switchable,
-      catalogue,
       scenarios: [],
       structure,
       ring: this.monitor.ring,

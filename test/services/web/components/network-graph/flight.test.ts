@@ -6,8 +6,6 @@ import { flightAt } from '../../../../../services/web/components/network-graph/f
 import { pointAlong } from '../../../../../services/web/components/network-graph/layout.ts';
 import type { Message } from '../../../../../services/web/data/history/messages.ts';
 import { familyOf, shapeOf } from '../../../../../services/web/styles/message-style.ts';
-import { setCatalogue } from '../../../../../shared/monitor/sentences/algorithms.ts';
-import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 import { isHousekeeping } from '../../../../../shared/runtime/node/routing.ts';
 import { messageKinds } from '../../../../../shared/runtime/wire/wire.ts';
 
@@ -78,7 +76,6 @@ it('shows where an undelivered message ended', () => {
 });
 
 it('has a colour and a shape for every message kind', () => {
-  setCatalogue(catalogue);
   expect(messageKinds.filter((kind) => !isHousekeeping(kind) && familyOf(kind) === 'ledger').toSorted()).toEqual([
     'ledger.accepted',
     'ledger.refused',

@@ -4,11 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { quorumOf, ringsOf, treeOf } from '../../../../../services/web/components/network-graph/structure.ts';
 import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
 import { nodeId } from '../../../../../shared/core/protocol.ts';
-import { setCatalogue } from '../../../../../shared/monitor/sentences/algorithms.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 import { structureOf } from '../../../../../shared/runtime/view.ts';
-
-setCatalogue(catalogue);
 
 const members = [5, 3, 1, 2, 4].map(nodeId);
 const hello = { structure: structureOf(mutexDefaults, members) };

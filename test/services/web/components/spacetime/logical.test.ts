@@ -4,10 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { logicalScene } from '../../../../../services/web/components/spacetime/logical.ts';
 import { overlapsOf } from '../../../../../services/web/data/analysis/overlaps.ts';
 import { Messages } from '../../../../../services/web/data/history/messages.ts';
-import { setCatalogue } from '../../../../../shared/monitor/sentences/algorithms.ts';
-import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
-
-setCatalogue(catalogue);
 
 /** Builds messages from rows in the console's format. A delay of zero means that the message was lost. */
 function messages(

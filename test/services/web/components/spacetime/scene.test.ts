@@ -9,8 +9,6 @@ import { Messages } from '../../../../../services/web/data/history/messages.ts';
 import { SnapshotHistory } from '../../../../../services/web/data/history/snapshots.ts';
 import { families } from '../../../../../services/web/styles/message-style.ts';
 import type { ConsoleEvent } from '../../../../../shared/monitor/frames/live-frames.ts';
-import { setCatalogue } from '../../../../../shared/monitor/sentences/algorithms.ts';
-import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 
 const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));
 const empty = (): Source => ({
@@ -70,7 +68,6 @@ it('draws the lane of a killed node up to the last message of that incarnation',
 });
 
 it('leaves out the messages and bars of a hidden family, and does not count them', () => {
-  setCatalogue(catalogue);
   const source = empty();
   const sent = [0, 1, 1, 1].flatMap((kind, i) => [i, kind, 1, 2, 10 * i + 1, 1, 0]);
   source.messages.addFrame({ uptoUs: 500, kinds: ['bully.ok', 'berkeley.poll'], rows: sent, omitted: 0 });
