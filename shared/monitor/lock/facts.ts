@@ -133,7 +133,7 @@ export class LockFacts {
         this.recordStop(node);
         break;
       case 'link.shaped':
-        this.linkFaults.addRecord(event, trueUs, node);
+        this.linkFaults.addRecord(event);
         break;
       case 'node.switched':
         this.#switch(member, event);

@@ -3,6 +3,7 @@
  * does not count as active. Nor does the configured delay.
  */
 import type { NodeId } from '../../core/protocol.ts';
+import type { EventOf } from '../history.ts';
 import { type LinkFaultRecord, linkFaultOfRecord } from './link-event.ts';
 import { isLasting } from './overlap.ts';
 import type { LinkCommandName, LinkFault } from './types.ts';
@@ -18,11 +19,8 @@ export interface RecordedLinkFault {
   readonly record: LinkFaultRecord;
   readonly sinceUs: number;
   readonly untilUs: number;
-}
-
-interface Entry extends RecordedLinkFault {
   /** The running node that has recorded the fault, and that will record its end. */
-  node: NodeId | undefined;
+  readonly node: NodeId | undefined;
 }
 
 export const countsAsActive = (fault: LinkFault<unknown>): boolean =>
@@ -34,33 +32,42 @@ export const listConfiguredFaults = ({ loss, links = [] }: ConfiguredLinks): rea
   ...links.filter((fault) => countsAsActive(fault) && fault.verb !== 'delay'),
 ];
 
+export function addLinkFault(
+  faults: readonly RecordedLinkFault[],
+  record: EventOf<'link.shaped'>,
+): readonly RecordedLinkFault[] {
+  const { node, verb, lasts, trueUs } = record;
+  const isHealed = (fault: RecordedLinkFault): boolean => verb === 'heal' && (fault.node ?? node) === node;
+  const rest = faults.filter((fault) => fault.untilUs > trueUs && !isHealed(fault));
+  if (verb === 'heal' || !countsAsActive(linkFaultOfRecord(record, node))) return rest;
+  const untilUs = trueUs + (lasts ?? Number.POSITIVE_INFINITY);
+  return [...rest, { from: node, record, sinceUs: trueUs, untilUs, node }];
+}
+
+/** The faults of its links outlast a node's process, until any node records a `heal`. */
+export const releaseLinkFaults = (faults: readonly RecordedLinkFault[], node: NodeId): readonly RecordedLinkFault[] =>
+  faults.some((fault) => fault.node === node)
+    ? faults.map((fault) => (fault.node === node ? { ...fault, node: undefined } : fault))
+    : faults;
+
 export class ActiveLinkFaults {
   readonly #configured: readonly LinkCommandName[];
-  #entries: readonly Entry[] = [];
+  #entries: readonly RecordedLinkFault[] = [];
 
   constructor(configured: ConfiguredLinks = { loss: 0 }) {
     this.#configured = listConfiguredFaults(configured).map(({ verb }) => verb);
   }
 
-  addRecord(record: LinkFaultRecord, atUs: number, node: NodeId): void {
-    const { verb, lasts } = record;
-    const isHealed = (entry: Entry): boolean => verb === 'heal' && (entry.node ?? node) === node;
-    const rest = this.#entries.filter((entry) => entry.untilUs > atUs && !isHealed(entry));
-    const isActive = verb !== 'heal' && countsAsActive(linkFaultOfRecord(record, node));
-    const untilUs = atUs + (lasts ?? Number.POSITIVE_INFINITY);
-    this.#entries = isActive ? [...rest, { from: node, record, sinceUs: atUs, untilUs, node }] : rest;
+  addRecord(record: EventOf<'link.shaped'>): void {
+    this.#entries = addLinkFault(this.#entries, record);
   }
 
-  /** The faults of its links outlast a node's process, until any node records a `heal`. */
   addStop(node: NodeId): void {
-    for (const entry of this.#entries) if (entry.node === node) entry.node = undefined;
-  }
-
-  recordedAt(atUs: number): readonly RecordedLinkFault[] {
-    return this.#entries.filter(({ untilUs }) => untilUs > atUs);
+    this.#entries = releaseLinkFaults(this.#entries, node);
   }
 
   at(atUs: number): readonly LinkCommandName[] {
-    return [...this.#configured, ...this.recordedAt(atUs).map(({ record }) => record.verb)];
+    const active = this.#entries.filter(({ untilUs }) => untilUs > atUs);
+    return [...this.#configured, ...active.map(({ record }) => record.verb)];
   }
 }
