@@ -10,7 +10,7 @@ import type { ConsoleEvent, ConsoleEventOf, SetupView, StateView } from '../../.
 import { correctionOf } from '../../../shared/monitor/journal/corrections.ts';
 import type { Decision } from '../../../shared/monitor/journal/episodes.ts';
 import { findAlgorithm, purposeOf, senderOf } from '../../../shared/monitor/sentences/algorithms.ts';
-import { formatterFor } from '../../../shared/monitor/steps/arithmetic.ts';
+import { formatterFor } from '../../../shared/monitor/sentences/arithmetic.ts';
 import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
 import { assignHues, ledgerHue } from '../../../shared/monitor/steps/hues.ts';
 import type { LessonNode, Picture } from '../../../shared/monitor/steps/pictures.ts';

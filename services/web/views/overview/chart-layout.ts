@@ -2,8 +2,8 @@
 
 import { median } from '../../../../shared/core/maths.ts';
 import type { Change } from '../../../../shared/monitor/journal/episodes.ts';
+import { formatterFor } from '../../../../shared/monitor/sentences/arithmetic.ts';
 import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
-import { formatterFor } from '../../../../shared/monitor/steps/arithmetic.ts';
 import { formatOffset, rowHeight, spreadOut, widthOf } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
 import type { Cast } from '../../../../shared/monitor/steps/story.ts';
 import type { ClockLimits } from '../../../../shared/runtime/clock-limits.ts';

@@ -3,8 +3,8 @@
 import { formatElapsed } from '../../../core/text/duration.ts';
 import type { CloseUp } from '../../journal/episodes.ts';
 import { titleOf } from '../../sentences/algorithms.ts';
+import { formatterFor } from '../../sentences/arithmetic.ts';
 import { unbroken } from '../../sentences/format.ts';
-import { formatterFor } from '../arithmetic.ts';
 import type { ChartPicture } from '../pictures.ts';
 import type { Cast, StoryStep } from '../story.ts';
 import { offsetTitle, ticksOf } from './charts.ts';

@@ -7,8 +7,8 @@ import { type Attributes, element, escapeXml } from '../../../simulation/diagram
 import { lightPalette } from '../../../simulation/diagram/palette.ts';
 import { niceStep } from '../../../simulation/diagram/scale.ts';
 import type { Palette } from '../../../simulation/diagram/shapes.ts';
+import { formatterFor } from '../../sentences/arithmetic.ts';
 import { formatTimeSpan } from '../../sentences/format.ts';
-import { formatterFor } from '../arithmetic.ts';
 import type { ChartLabel, ChartLine, ChartPicture } from '../pictures.ts';
 
 export interface ChartStyle {

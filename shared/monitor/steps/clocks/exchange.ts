@@ -1,6 +1,6 @@
 /** The exchange that counts in a reading of Cristian's algorithm: first the textbook's arithmetic, then what the node did. */
 
-import { formatterFor, noteMinutes } from '../arithmetic.ts';
+import { formatterFor, noteMinutes } from '../../sentences/arithmetic.ts';
 import { arrowOf } from '../arrows.ts';
 import { type DiagramPicture, markAt } from '../pictures.ts';
 import type { Cast, StoryStep } from '../story.ts';

@@ -3,7 +3,7 @@
 import { stepsFor } from '../../../simulation/diagram/in-groups.ts';
 import type { Mark } from '../../../simulation/diagram/types.ts';
 import type { Correction } from '../../journal/episodes.ts';
-import { formatterFor } from '../arithmetic.ts';
+import { formatterFor } from '../../sentences/arithmetic.ts';
 import { arrowOf, describeStep } from '../arrows.ts';
 import { pageOf } from '../pages.ts';
 import { markAt, type OffsetPicture } from '../pictures.ts';

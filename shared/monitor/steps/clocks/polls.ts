@@ -1,7 +1,7 @@
 /** How a Berkeley leader gets its offsets, in a round in which each comes from one exchange. */
 
 import { formatAll } from '../../../core/text/plural.ts';
-import { type Formatter, formatterFor } from '../arithmetic.ts';
+import { type Formatter, formatterFor } from '../../sentences/arithmetic.ts';
 import type { Cast, StoryStep } from '../story.ts';
 import type { CorrectionOf } from './explanation.ts';
 

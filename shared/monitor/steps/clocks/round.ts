@@ -4,7 +4,7 @@ import { median } from '../../../core/maths.ts';
 import { formatAll, pluralise } from '../../../core/text/plural.ts';
 import type { Step } from '../../../simulation/diagram/in-groups.ts';
 import { isLargeAdjustment } from '../../journal/corrections.ts';
-import { averageNameOf, formatterFor, noteMinutes } from '../arithmetic.ts';
+import { averageNameOf, formatterFor, noteMinutes } from '../../sentences/arithmetic.ts';
 import { arrowOf, describeOutcomes, describeStep } from '../arrows.ts';
 import { type GroupPicture, markAt, type OffsetPicture } from '../pictures.ts';
 import type { Cast, StoryStep } from '../story.ts';
