@@ -385,9 +385,9 @@ export function serveLive({
     const { socket, journal, blocks } = viewer;
     const update = blocks.length === 0 && socket.bufferedAmount <= slowBytes && journal?.next(monitor.journal);
     if (update) {
-      const { curve, episodeIds } = update;
-      const key = `journal ${curve.samples.length} ${curve.samples.at(-1)?.atUs} ${curve.closeUps?.length} ${episodeIds}`;
-      if (curve.samples.length > 0 || episodeIds !== undefined)
+      const { curve, episodeIds, run } = update;
+      const key = `journal ${curve.samples.length} ${curve.samples.at(-1)?.atUs} ${curve.closeUps?.length} ${episodeIds} ${run?.id}`;
+      if (curve.samples.length > 0 || episodeIds !== undefined || run !== undefined)
         viewer.unsent.push(encodeShared(key, () => ({ type: 'journal', ...update, episodes: [], changes: [] })));
       blocks.push(...blocksOf(update));
     }

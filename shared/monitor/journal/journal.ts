@@ -26,8 +26,23 @@ const stallKinds: readonly Change['kind'][] = ['paused', 'unreachable', 'resumed
 /** A busy machine stalls nodes while they start. A stall that ends this soon after the start counts as part of it. */
 const startUs = 10_000_000;
 
+/** A time between two consoles of one run. The later one knows it only from the nodes that kept running. */
+export interface Gap {
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
+/** The run of a live cluster. It lasts as long as its nodes, and may have several consoles, one after another. */
+export interface LiveRun {
+  readonly id: string;
+  readonly gaps: readonly Gap[];
+  /** Set if a part of its stored journal could not be read. */
+  readonly isDamaged?: true;
+}
+
 /** What a copy of a journal lacks. */
 export interface JournalUpdate extends JournalPart {
+  readonly run?: LiveRun | undefined;
   /** These two are present if an episode has come or gone. The copy keeps only the episodes with these ids. */
   readonly episodeIds?: readonly number[];
   readonly droppedEpisodes?: number;
@@ -54,6 +69,8 @@ export class Journal implements JournalPart {
   curve: OffsetCurve = emptyCurve;
   /** How many episodes have gone because of the limit. */
   droppedEpisodes = 0;
+  /** A simulation and a recording have none. */
+  run: LiveRun | undefined;
 
   get droppedChanges(): number {
     return this.changes.length < maxChanges ? 0 : Math.max(...this.changes.map(({ id }) => id)) - maxChanges;
@@ -94,6 +111,10 @@ export class Journal implements JournalPart {
     if (oldest !== undefined) this.droppedEpisodes += 1;
   }
 
+  removeEpisode(id: number): void {
+    this.episodes = this.episodes.filter((one) => one.id !== id);
+  }
+
   putChange(change: Change): void {
     this.changes = withEntries(this.changes, [change]).sort(byTime).slice(-maxChanges);
   }
@@ -110,8 +131,9 @@ export class Journal implements JournalPart {
   }
 
   /** Brings a copy up to date. */
-  add({ episodes, changes, curve, episodeIds, droppedEpisodes = this.droppedEpisodes }: JournalUpdate): void {
-    this.droppedEpisodes = droppedEpisodes;
+  add({ episodes, changes, curve, episodeIds, droppedEpisodes, run }: JournalUpdate): void {
+    this.droppedEpisodes = droppedEpisodes ?? this.droppedEpisodes;
+    this.run = run ?? this.run;
     if (episodeIds !== undefined) this.episodes = this.episodes.filter(({ id }) => episodeIds.includes(id));
     if (episodes.length > 0) this.episodes = withEntries(this.episodes, episodes).sort(byTimeAndKind);
     if (changes.length > 0) this.changes = withEntries(this.changes, changes).sort(byTime).slice(-maxChanges);
@@ -124,6 +146,7 @@ export class Journal implements JournalPart {
     this.changes = [];
     this.curve = emptyCurve;
     this.droppedEpisodes = 0;
+    this.run = undefined;
   }
 
   #extendCurve({ intervalUs, samples }: OffsetCurve): void {

@@ -1,12 +1,13 @@
 /** Remembers what one viewer has received of a journal. */
 
 import type { Entry } from './episodes.ts';
-import type { Journal, JournalUpdate } from './journal.ts';
+import type { Journal, JournalUpdate, LiveRun } from './journal.ts';
 
 export class JournalReader {
   readonly #sent = new WeakSet<object>();
   #sampledUs = Number.NEGATIVE_INFINITY;
   #episodeIds = '';
+  #run: LiveRun | undefined;
 
   /** Returns all that the viewer lacks, or `undefined` if it lacks nothing. */
   next(journal: Journal): JournalUpdate | undefined {
@@ -19,9 +20,12 @@ export class JournalReader {
     const index = this.#takeIndex(journal);
     const episodes = this.#takeUnsent(journal.episodes);
     const changes = this.#takeUnsent(journal.changes);
-    if (index === undefined && samples.length + episodes.length + changes.length === 0) return undefined;
+    const run = journal.run === this.#run ? undefined : journal.run;
+    this.#run = journal.run;
+    if (!index && !run && samples.length + episodes.length + changes.length === 0) return undefined;
     return {
       ...index,
+      ...(run && { run }),
       episodes,
       changes,
       curve: { intervalUs, samples, ...(unsent.length > 0 && { closeUps: unsent }) },

@@ -3,7 +3,7 @@
 import { type WallClock, wallTimeAt } from '../../core/wall-clock.ts';
 import type { RuntimeName, SetupView } from '../../monitor/frames/live-frames.ts';
 import type { JournalPart } from '../../monitor/journal/episodes.ts';
-import type { Journal } from '../../monitor/journal/journal.ts';
+import type { Gap, Journal } from '../../monitor/journal/journal.ts';
 import { formatTimeOfDay } from '../../monitor/sentences/format.ts';
 import { castOf } from '../../monitor/steps/cast.ts';
 import type { Cast } from '../../monitor/steps/story.ts';
@@ -24,6 +24,9 @@ export interface ReportedRun extends ReportedCluster, JournalPart, Pick<Journal,
   readonly cast: Cast;
   readonly startUs: number;
   readonly endUs: number;
+  readonly gaps: readonly Gap[];
+  /** Whether a part of its stored journal could not be read. */
+  readonly isDamaged: boolean;
 }
 
 /** Leaves out what begins after `untilUs`. */
@@ -40,7 +43,8 @@ export function captureRun(journal: Journal, cluster: ReportedCluster, untilUs =
   ].sort((a, b) => a - b);
   const span = { startUs: timesUs[0] ?? 0, endUs: timesUs.at(-1) ?? 0 };
   const dropped = { droppedEpisodes: journal.droppedEpisodes, droppedChanges: journal.droppedChanges };
-  return { ...cluster, ...span, ...dropped, cast: castOf(cluster.nodes), episodes, changes, curve };
+  const { gaps = [], isDamaged = false } = journal.run ?? {};
+  return { ...cluster, ...span, ...dropped, gaps, isDamaged, cast: castOf(cluster.nodes), episodes, changes, curve };
 }
 
 /** In UTC, as the log has it: `19:48:52.314`. */
