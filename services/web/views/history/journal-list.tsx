@@ -6,6 +6,7 @@ import type { Episode } from '../../../../shared/monitor/journal/episodes.ts';
 import { maxChanges, maxEpisodes } from '../../../../shared/monitor/journal/journal.ts';
 import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
 import { formatCount } from '../../../../shared/monitor/sentences/format.ts';
+import { damageSentence, describeGap } from '../../../../shared/monitor/sentences/gaps.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import type { Cast } from '../../../../shared/monitor/steps/story.ts';
 import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
@@ -28,18 +29,22 @@ const Time = ({ atUs }: { readonly atUs: number }) => <time>{pastTimeOfDay(atUs)
 export function JournalList({ kinds }: { readonly kinds?: readonly string[] }) {
   const { journal, hello } = store;
   const cast = useMemo(() => castOf(hello.value?.cluster ?? []), [hello.value]);
-  const { episodes, changes, droppedEpisodes, droppedChanges } = journal;
+  const { episodes, changes, droppedEpisodes, droppedChanges, run } = journal;
   // The headline of a switch is the sentence of its change.
   const toldIds = new Set(episodes.flatMap((episode) => (episode.kind === 'switch' ? episode.cause.id : [])));
   // A change comes before the episode that it causes in the same instant.
-  const entries = [...changes.filter(({ id }) => !toldIds.has(id)), ...episodes]
+  const gaps = (run?.gaps ?? []).map((gap) => ({ ...gap, kind: 'gap', id: gap.fromUs }) as const);
+  const entries = [...gaps, ...changes.filter(({ id }) => !toldIds.has(id)), ...episodes]
     .filter((entry) => kinds?.includes(entry.kind) ?? true)
     .sort((a, b) => a.fromUs - b.fromUs);
   const count = usePlayhead(() => {
     const untilUs = seenUntilUs();
     return entries.findLastIndex(({ fromUs }) => fromUs <= untilUs) + 1;
-  }, [episodes, changes]);
-  usePlayhead(() => journal.episodes !== episodes || journal.changes !== changes, [episodes, changes]);
+  }, [episodes, changes, run]);
+  usePlayhead(
+    () => journal.episodes !== episodes || journal.changes !== changes || journal.run !== run,
+    [episodes, changes, run],
+  );
   return (
     <section class="journal" tabIndex={0} aria-labelledby="history-title">
       <ol>
@@ -52,12 +57,13 @@ export function JournalList({ kinds }: { readonly kinds?: readonly string[] }) {
             ) : (
               <li key={`change ${entry.id}`} class="change">
                 <Time atUs={entry.fromUs} />
-                {describeChangeInFull(entry, cast.nameOf)}
+                {entry.kind === 'gap' ? describeGap(entry) : describeChangeInFull(entry, cast.nameOf)}
               </li>
             ),
           )}
       </ol>
       {count === 0 && <p class="soft">Nothing has happened yet.</p>}
+      {run?.isDamaged && <p class="soft dropped">{damageSentence}</p>}
       <Dropped count={droppedEpisodes} noun="episode" limit={maxEpisodes} />
       <Dropped count={droppedChanges} noun="change" limit={maxChanges} />
     </section>
