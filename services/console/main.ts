@@ -2,9 +2,11 @@
  * The console's entry point. The console monitors every node, checks the invariants and serves the web UI. It is not a
  * member of the cluster, so it survives the crash of any node.
  */
+
 import type { Server } from 'node:http';
 import closeWithGrace from 'close-with-grace';
 import type { WallClock } from '../../shared/core/wall-clock.ts';
+import { recordCommand } from '../../shared/monitor/commands/given.ts';
 import { recordProcessFault } from '../../shared/monitor/commands/process-commands.ts';
 import { containerCommand } from '../../shared/monitor/frames/shell-commands.ts';
 import { Monitor } from '../../shared/monitor/monitor.ts';
@@ -88,6 +90,7 @@ async function run(config: Config): Promise<void> {
     ({ type: _, verb, node: name, lasts, ...result }) => {
       const node = monitor.nodes.find((one) => one.name === name);
       if (node === undefined) return;
+      if (result.ok) recordCommand(monitor, { verb, args: [name], nodes: [node.id], isDone: true }, nowUs());
       monitor.recordNote(node, 'command.result', { verb, args: [name], ...result });
       if (result.ok) recordProcessFault(monitor, verb, name, lasts === undefined ? null : nowUs() + lasts);
     },

@@ -2,6 +2,7 @@
 
 import { Journal } from '../../shared/monitor/journal/journal.ts';
 import { firstSetupOf, RunJournal } from '../../shared/monitor/journal/run-journal.ts';
+import { isCommandNote } from '../../shared/runtime/history.ts';
 import { replayOf } from '../../shared/simulation/replay/replay.ts';
 import { endOf } from '../../shared/simulation/scenario/scenario.ts';
 import { writeRecord } from '../../shared/teaching/exercises/record.ts';
@@ -25,9 +26,11 @@ async function fetchRun(flags: ClusterFlags): Promise<ReportedRun> {
 }
 
 async function readRun(path: string): Promise<ReportedRun> {
-  const { run } = replayOf(loadHistory(path).file);
+  const { file } = loadHistory(path);
+  const { run } = replayOf(file);
+  const commands = file.events.filter(({ kind }) => isCommandNote(kind));
   const writer = new RunJournal(run);
-  for (const event of run.history) writer.observe(event);
+  for (const event of [...commands, ...run.history].sort((a, b) => a.trueUs - b.trueUs)) writer.observe(event);
   const { scenario } = run;
   const cluster = { nodes: scenario.nodes, setup: firstSetupOf(scenario), hasFixedLeader: !scenario.election };
   return captureRun(writer.finish(endOf(run)), cluster);

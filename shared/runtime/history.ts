@@ -149,13 +149,14 @@ export const endsRequest = (event: {
 }): boolean => event.kind === 'node.opened' || (event.kind === 'node.switched' && event.generation === event.number);
 
 /**
- * Events that the console adds under a node's id: the result of a command, and that the node's events stopped or
+ * Events that the console adds under a node's id: a command, its result, and that the node's events stopped or
  * resumed. They do not show that the node is alive, and checkers ignore them.
  */
-export const noteKinds = ['command.result', 'node.silent', 'node.heard'] as const;
+export const noteKinds = ['command.given', 'command.result', 'node.silent', 'node.heard'] as const;
 export type Note = (typeof noteKinds)[number];
 const notes: ReadonlySet<string> = new Set(noteKinds);
 export const isNote = (kind: string): boolean => notes.has(kind);
+export const isCommandNote = (kind: string): boolean => kind === 'command.given' || kind === 'command.result';
 
 /** The outcomes of the messages of one kind, counted when they are passed to the link. */
 export interface MessageCount {

@@ -9,6 +9,7 @@
 import { randomInt } from 'node:crypto';
 import { z } from 'zod';
 import { recordNodeFault } from '../../../shared/monitor/commands/fault-records.ts';
+import { groupAt, recordCommand, toGivenCommand } from '../../../shared/monitor/commands/given.ts';
 import { holderWord, meansHolder } from '../../../shared/monitor/commands/holder.ts';
 import { isProcessCommand, processCommands } from '../../../shared/monitor/commands/process-commands.ts';
 import { checkTerm, invalidCommand, noMemberUp, switchConflict } from '../../../shared/monitor/commands/refusals.ts';
@@ -16,6 +17,7 @@ import type { CommandOutcome, Result } from '../../../shared/monitor/commands/re
 import { scramble } from '../../../shared/monitor/commands/scramble.ts';
 import { isTimelineCommand, timelineCommands } from '../../../shared/monitor/commands/timeline-plans.ts';
 import type { CommandExecutor } from '../../../shared/monitor/frames/live-frames.ts';
+import type { GivenCommand } from '../../../shared/monitor/frames/records.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
 import {
@@ -48,6 +50,8 @@ const command = z.strictObject({
   when: z.strictObject({ term: z.string().max(64).nullable() }).optional(),
   /** The sender has executed the command on the host, so the console only records it. */
   done: z.boolean().optional(),
+  /** Commands with one name and one group are recorded as one action. */
+  group: z.string().max(64).optional(),
 });
 
 export type Command = Readonly<z.infer<typeof command>>;
@@ -87,8 +91,9 @@ export function createCommandRouter(
   const timelines = new Timelines(monitor, nowUs, (verb, args) => execute({ id: '', verb, args }));
   const killInside = createHolderKiller(monitor, sendCommand, nowUs);
   const executed = new Map<string, { readonly signature: string; readonly result: Promise<CommandOutcome> }>();
+  let lastNumber = 0;
 
-  async function execute({ verb: givenName, args, when, done }: Command): Promise<CommandOutcome> {
+  async function execute({ verb: givenName, args, when, done, group }: Command): Promise<CommandOutcome> {
     const verb = givenName.toLowerCase();
     if (!commandNames.includes(verb))
       return invalidCommand(`unknown command ${verb}: use one of ${commandNames.join(', ')}`);
@@ -103,11 +108,7 @@ export function createCommandRouter(
     if (!parsed.ok) return invalidCommand(parsed.error);
     // Link faults and timelines of faults are handled above.
     const action = parsed.command as NodeAction;
-    if (action.verb === 'scramble')
-      return {
-        ...(await scramble(state, (...step) => execute({ id: '', verb: 'step', args: step }))),
-        understood: true,
-      };
+    if (action.verb === 'scramble') return { ...(await scrambleClocks()), understood: true };
     const name = action.node ?? (action.verb === 'switch' ? state.leader : lowestMemberUp(monitor));
     if (name === null) return { ok: false, error: noLeaderToSwitch, understood: true };
     const node = monitor.nodes.find((each) => each.name === name);
@@ -115,10 +116,31 @@ export function createCommandRouter(
     const conflict = action.verb === 'switch' ? switchConflict(state.setup, action.choice) : undefined;
     if (conflict !== undefined) return invalidCommand(conflict);
     if (done && verb === 'pause' && monitor.activeFaults.isPaused(node.name)) return { ok: true, understood: true };
+    const given = { ...toGivenCommand(action, monitor.nodes), nodes: [node.id], group, ...(done && { isDone: done }) };
+    const number = announce(given);
     const { isUndelivered: __, ...result }: NodeReply = done ? { ok: true } : await executeOn(node, action);
     const { shellCommand: _, ...recorded } = result;
-    monitor.recordNote(node, 'command.result', { verb, args, ...recorded });
+    monitor.recordNote(node, 'command.result', { verb, args, number, ...recorded });
     return { ...result, understood: true };
+  }
+
+  /** Records a command before it is executed, and returns the number for its result. */
+  function announce(given: GivenCommand): number {
+    lastNumber += 1;
+    recordCommand(monitor, { ...given, number: lastNumber }, nowUs());
+    return lastNumber;
+  }
+
+  /** Each step is recorded as its node's part of the scramble. */
+  function scrambleClocks(): Promise<Result> {
+    const group = groupAt(nowUs());
+    return scramble(monitor.snapshot.state, async (name, offset) => {
+      const node = monitor.nodes.find((each) => each.name === name) as NodeRecord;
+      const number = announce({ verb: 'scramble', args: [], nodes: [node.id], group });
+      const { isUndelivered: _, ...result } = await sendCommand(node, 'step', [shortenDurations(offset)]);
+      monitor.recordNote(node, 'command.result', { verb: 'step', args: [name, offset], number, ...result });
+      return result;
+    });
   }
 
   /** The history records an ordinary `kill` of the member, by its name. */

@@ -8,6 +8,7 @@
 
 import { programPartsOf } from '../../../shared/core/program.ts';
 import { recordHeal, recordLinkFault } from '../../../shared/monitor/commands/fault-records.ts';
+import { linksOf, recordCommand, toGivenCommand } from '../../../shared/monitor/commands/given.ts';
 import { invalidCommand, noSuchFault } from '../../../shared/monitor/commands/refusals.ts';
 import type { CommandOutcome } from '../../../shared/monitor/commands/results.ts';
 import { isNth } from '../../../shared/monitor/frames/fault-view.ts';
@@ -57,6 +58,9 @@ export class LinkFaults {
     if (verb === 'heal' && args.length === 1) {
       const healed = this.#activeLinkFaults().find(({ id }) => `${id}` === `${number}`);
       if (healed === undefined) return invalidCommand(noSuchFault(number));
+      const parsed = this.#parse(healed.verb, [...healed.args, '1s']);
+      const links = parsed.ok ? linksOf(parsed.command as LinkFault<string>, this.#monitor.nodes) : [];
+      recordCommand(this.#monitor, { verb, args: [`${number}`], nodes: [], links }, this.#nowUs());
       recordHeal(this.#monitor, healed.id);
       return this.#broadcast(verb, args, (node) => this.#resetNode(node));
     }
@@ -65,6 +69,7 @@ export class LinkFaults {
     const linkFault = parsed.command as LinkFault<string>;
     const send = (node: NodeRecord): ReturnType<SendCommand> =>
       this.#sendCommand(node, linkFault.verb, formatLinkFaultArguments(linkFault));
+    this.#record(linkFault);
     if (linkFault.verb === 'heal') recordHeal(this.#monitor);
     if (!isTimed(linkFault)) return this.#broadcast(verb, args, send);
     const fault = this.#begin(linkFault, this.#nowUs());
@@ -88,6 +93,13 @@ export class LinkFaults {
     const { nodes, snapshot } = this.#monitor;
     const [program] = programPartsOf(snapshot.state.setup);
     return parseClusterCommand([verb, ...args.map(String)], { nodes, seed: 0, messages: messageKinds, program });
+  }
+
+  /** The nodes end a fault without a duration after the longest one. */
+  #record(fault: LinkFault<string>): void {
+    const { nodes } = this.#monitor;
+    const links = isTimed(fault) && { links: linksOf({ lasts: maxFaultDuration, ...fault }, nodes) };
+    recordCommand(this.#monitor, { ...toGivenCommand(fault, nodes), ...links }, this.#nowUs());
   }
 
   /** Returns the fault's number. */

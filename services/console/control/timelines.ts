@@ -3,6 +3,7 @@
  * at a time. When it ends, or on the command `calm`, all active faults are undone.
  */
 
+import { recordCommand } from '../../../shared/monitor/commands/given.ts';
 import { isProcessCommand } from '../../../shared/monitor/commands/process-commands.ts';
 import { invalidCommand } from '../../../shared/monitor/commands/refusals.ts';
 import type { CommandOutcome, Result } from '../../../shared/monitor/commands/results.ts';
@@ -45,6 +46,7 @@ export class Timelines {
   async execute(verb: TimelineCommandName, args: readonly (string | number)[]): Promise<CommandOutcome> {
     const chosen = planTimeline(verb, args.map(String), this.#monitor.nodes, scenarios);
     if (typeof chosen === 'string') return invalidCommand(chosen);
+    recordCommand(this.#monitor, { verb, args: args.map(String), nodes: [] }, this.#nowUs());
     const undone = await this.#cancelAndUndo();
     if (chosen === undefined) return { ...undone, understood: true };
     const { span, timeline } = chosen;

@@ -7,7 +7,7 @@ import { RunChecker } from '../../../shared/checkers/run-checker.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { elapsed, type TrueTime } from '../../../shared/core/time.ts';
 import { RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
-import { type HistoryEvent, isMessageEvent } from '../../../shared/runtime/history.ts';
+import { type HistoryEvent, isCommandNote, isMessageEvent } from '../../../shared/runtime/history.ts';
 import { createCheckedFilter } from '../../../shared/simulation/replay/inferred-events.ts';
 import { isElectionActivity, resultWithoutExpectations } from '../../../shared/simulation/replay/replay.ts';
 import { type ReportOptions, reportLines } from '../../../shared/simulation/report/report.ts';
@@ -75,7 +75,8 @@ export class RunReport {
     if (isMessageEvent(event.kind)) {
       this.#journal.observeWithoutPicture(event);
       this.#checker.observe(event);
-    } else if (this.#isChecked(event)) this.#checkAndTell(event);
+    } else if (isCommandNote(event.kind)) this.#journal.observe(event);
+    else if (this.#isChecked(event)) this.#checkAndTell(event);
   }
 
   #checkAndTell(event: HistoryEvent): void {

@@ -62,13 +62,17 @@ function listLines(run: RunStart, journal: Journal, events: EventLines): readonl
   for (const one of journal.episodes) if (one.kind === 'crash') told.add(`${one.fromUs} ${cast.nameOf(one.node)}`);
   const stops = new Set(commands.filter((entry) => suspends(entry) || takesDown(entry)).map(keyOf));
   const steps = Object.groupBy(events.lines, (line) => (isIn(stops, line) ? 'last' : 'other'));
+  const start = journal.changes.find(({ kind }) => kind === 'started');
   const tellEpisodes = (isTold: (kind: Episode['kind']) => boolean): readonly Line[] =>
     journal.episodes.filter(({ kind }) => isTold(kind)).flatMap((episode) => tellEpisode(episode, cast, scenario));
   return [
     // A node takes its steps of an instant before it is paused or killed.
     ...(steps.last ?? []),
     ...commands.map((entry) => ({ trueUs: from + entry.at, text: describeCommand(entry, scenario) })),
-    ...journal.changes.flatMap((change) => tellChange(change, cast)).filter((line) => !isIn(told, line)),
+    ...journal.changes
+      .filter((change) => change !== start && (hasUnknownFaults || change.kind !== 'command'))
+      .flatMap((change) => tellChange(change, cast))
+      .filter((line) => !isIn(told, line)),
     ...tellEpisodes((kind) => kind !== 'overlap'),
     ...(steps.other ?? []),
     ...tellEpisodes((kind) => kind === 'overlap'),
@@ -81,12 +85,12 @@ function describeCommand(entry: TimelineEntry, scenario: Scenario): string {
   return `> ${formatAction(entry)}${note}`;
 }
 
-/** The journal joins the changes of several nodes within seconds. A line has the time of each. */
+/** Each node of a change gets a line with its own time. */
 function tellChange(change: Change, { nameOf }: Cast): readonly Line[] {
   const { kind, fromUs, events, rejoins = [] } = change;
   // A switch and a partition are episodes too.
-  if (kind === 'switched' || kind === 'partitioned' || (kind === 'started' && change.id === 1)) return [];
-  if (kind === 'healed' || kind === 'link-fault')
+  if (kind === 'switched' || kind === 'partitioned') return [];
+  if (kind === 'healed' || kind === 'link-fault' || kind === 'command' || kind === 'stalled')
     return [{ trueUs: fromUs, text: describeChangeInFull(change, nameOf) }];
   return events.map((event) => {
     const { trueUs, node } = event;

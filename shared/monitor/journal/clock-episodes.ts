@@ -125,6 +125,5 @@ export function syncSwitchOf({ events: [event], before }: Change): 'on' | 'off' 
   return isStopped(event) ? 'off' : 'on';
 }
 
-/** Whether several clocks jumped together. */
 export const isScramble = (convergence: Convergence | undefined): boolean =>
-  convergence?.origin === 'jump' && convergence.nodes.length > 1;
+  convergence?.origin === 'jump' && convergence.cause?.commands?.[0]?.verb === 'scramble';

@@ -34,8 +34,6 @@ const maxStartUs = 120_000_000;
 const maxRecordingUs = 120_000_000;
 /** A correction waits this long for the outcomes of its messages. */
 const maxAnswerUs = 2_000_000;
-/** The steps of one scramble reach the nodes within this time. */
-const sameJumpUs = 1_000_000;
 /** On a busy machine, readings can be this wrong. So a smaller spread is no new episode, however low the limit is. */
 const minSpreadUs = 50_000;
 /** A clock must move by this part of the largest spread to get a new sample. That is about one pixel. */
@@ -51,6 +49,10 @@ function isRepair(change: Change): boolean {
   const isThaw = first?.kind === 'clock.fault' && first.fault === 'thaw';
   return change.kind === 'healed' || isThaw || syncSwitchOf(change) === 'on';
 }
+
+/** The nodes that one action restarts come back one after another. */
+const isPartOfCause = ({ cause, nodes }: Convergence, node: number): boolean =>
+  !nodes.includes(node) && cause?.commands?.some((command) => command.nodes.includes(node)) === true;
 
 /** Keeps a correction in place of the one of its sort, if it moved the clocks further. The rounds come first. */
 function withCorrection(corrections: readonly Correction[], next: Correction): readonly Correction[] {
@@ -87,6 +89,12 @@ export class ConvergenceCutter implements Cutter {
   constructor(past: RecentPast) {
     this.#past = past;
     this.#limits = past.clockLimits;
+  }
+
+  /** For a history that continues an earlier one, in which these nodes have run. Call this before the first event. */
+  continueWith(nodes: readonly number[]): void {
+    this.#lacksStart = true;
+    for (const id of nodes) this.#sampled.add(id);
   }
 
   /** When `advanceTo` takes the next sample. */
@@ -154,8 +162,8 @@ export class ConvergenceCutter implements Cutter {
     this.#updateLimits(atUs, spreadUs);
     const { inSyncUs } = this.#limits;
     const farUs = Math.max(minSpreadUs, inSyncUs);
-    const findChange = (ids: readonly number[]): Change | undefined =>
-      journal.changes.findLast(({ events }) => events.some(({ node }) => ids.includes(node)));
+    const findChange = (ids: readonly number[], kinds: readonly Change['kind'][]): Change | undefined =>
+      journal.changes.findLast(({ kind, nodes }) => kinds.includes(kind) && nodes.some((id) => ids.includes(id)));
     const repair = journal.changes.findLast(isRepair);
     // A heal changes nothing for clocks that are already slewing to one time, unless the partition has parted them.
     const isParted = episode?.cause?.kind === 'partitioned' && episode.togetherUs === null;
@@ -170,20 +178,32 @@ export class ConvergenceCutter implements Cutter {
       if (this.#lacksStart) this.#begin('console', [], sample, undefined, atUs, episode?.id);
       else this.#begin('start', [], sample, start, start?.fromUs ?? this.#starts[0]?.atUs);
     } else if (spreadUs > minInSyncUs && steps.length > 0) {
-      const same = episode.origin === 'jump' && atUs - episode.fromUs < sameJumpUs ? episode : undefined;
+      const cause = findChange(
+        steps.map(({ node }) => node),
+        ['clock-fault'],
+      );
+      const same = episode.origin === 'jump' && episode.cause?.id === cause?.id ? episode : undefined;
       const stepped = [...new Set([...(same?.nodes ?? []), ...steps.map(({ node }) => node)])];
-      this.#begin('jump', stepped, sample, findChange(stepped), same?.fromUs ?? steps[0]?.trueUs, same?.id);
+      this.#begin('jump', stepped, sample, cause, same?.fromUs ?? steps[0]?.trueUs, same?.id);
     } else if (joinsStart) {
       // The time in which the nodes start is no part of the convergence.
       if (spreadUs > inSyncUs) this.#countFrom(atUs, true);
       this.#extend({ ...episode, starts: this.#starts }, previous, sample);
+    } else if (episode.origin === 'restart' && !episode.isOver && returned.some((id) => isPartOfCause(episode, id))) {
+      this.#extend({ ...episode, nodes: [...episode.nodes, ...returned] }, previous, sample);
     } else if (isRepaired && spreadUs > (repair?.kind === 'switched' ? inSyncUs : farUs))
       this.#begin('repair', [], sample, repair, repair?.fromUs);
     else if (episode.togetherUs === null || spreadUs <= (isStopped(this.#past.setup ?? {}) ? inSyncUs : farUs)) {
       if (!episode.isOver) this.#extend(episode, previous, sample);
     } else if (returned.length > 0) {
       const backUs = Math.min(atUs, ...returned.map((id) => this.#past.bars.bars(id, 'up').at(-1)?.fromUs ?? atUs));
-      this.#begin(isFirstStart ? 'join' : 'restart', returned, sample, findChange(returned), backUs);
+      this.#begin(
+        isFirstStart ? 'join' : 'restart',
+        returned,
+        sample,
+        findChange(returned, ['started', 'restarted', 'resumed']),
+        backUs,
+      );
     } else if (!episode.isOver && journal.changes.every(({ fromUs }) => fromUs <= episode.toUs))
       // Clocks near the limit can cross it again with each round.
       this.#extend(episode, previous, sample);

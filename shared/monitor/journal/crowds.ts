@@ -3,25 +3,19 @@
  * also meet every few minutes, and a busy lock has a queue all the time. Neither is an episode.
  */
 
+import type { NodeId } from '../../core/protocol.ts';
+import { isMessageEvent } from '../../runtime/history.ts';
 import type { ConsoleEvent } from '../frames/records.ts';
-import type { Crowd } from './episodes.ts';
-import { entriesBetween, hasEnded, never } from './lock-record.ts';
+import type { Crowd, LockEntry } from './episodes.ts';
+import { entriesBetween, hasEnded, isSameEntry, never } from './lock-record.ts';
 import type { Draft, LockRecorder } from './lock-recorder.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';
-
-/** The requests of one press of a button, and the notes of their commands, come within this time. */
-const askingUs = 1_000_000;
-/** A crowd is complete if no request has joined it for this long. */
-const gatheringUs = 200_000;
 
 export class CrowdCutter implements Cutter {
   readonly #past: RecentPast;
   readonly #recorder: LockRecorder;
-  /** When each member was last told to enter. */
-  readonly #toldUs = new Map<number, number>();
-  #lastRequest = { node: 0, atUs: -1 };
-  /** The recent request at which most members competed. */
-  #peak = { atUs: 0, members: [] as readonly number[] };
+  /** The members that were told to enter, and have not left since. */
+  readonly #told = new Set<number>();
   /** Whether the queue has been empty since the last crowd. */
   #hasEmptied = true;
   #crowd: Draft<Crowd> | undefined;
@@ -31,27 +25,27 @@ export class CrowdCutter implements Cutter {
     this.#recorder = recorder;
   }
 
-  /** Takes the console's note of a command. */
+  /** Takes the note of a command, or of its result. An older history has only the result. */
   recordNote(note: ConsoleEvent): void {
-    if (note.kind === 'command.result' && note.verb === 'enter' && note.ok) this.#toldUs.set(note.node, note.trueUs);
+    if (!('verb' in note) || note.verb !== 'enter') return;
+    if (note.kind === 'command.given') for (const node of note.nodes) this.#tell(node, note.trueUs);
+    else if (note.kind === 'command.result' && !note.ok) this.#told.delete(note.node);
+    else if (note.kind === 'command.result' && note.number === undefined) this.#tell(note.node, note.trueUs);
   }
 
   observe({ kind, node, trueUs: atUs }: ConsoleEvent): void {
+    const { members, bars, lock } = this.#past;
+    if (isMessageEvent(kind) || !members.includes(node as NodeId)) return;
+    if (kind === 'mutex.exited' || bars.stateOf(node) === 'down') this.#told.delete(node);
     if (kind !== 'mutex.requested') return;
-    // A simulation has no notes of commands, but only commands make two members ask in one microsecond.
-    if (atUs === this.#lastRequest.atUs) this.#toldUs.set(this.#lastRequest.node, atUs).set(node, atUs);
-    if (this.#past.lock.config.workload.think === 'off') this.#toldUs.set(node, atUs);
-    this.#lastRequest = { node, atUs };
-    const running = [...this.#past.lock.members.values()].filter(({ id }) => this.#past.bars.stateOf(id) === 'running');
-    const members = running.filter(({ id, phase }) => id === node || phase !== 'idle').map(({ id }) => id);
-    if (members.length === 1) this.#hasEmptied = true;
-    const toBeat = atUs - this.#peak.atUs > askingUs ? 0 : this.#peak.members.length;
-    // One member may leave just before the last one asks.
-    if (this.#hasEmptied && members.length >= Math.max(2, running.length - 1, toBeat)) this.#peak = { atUs, members };
+    if (lock.config.workload.think === 'off') this.#told.add(node);
+    const open = this.#listOpenEntries(atUs);
+    if (open.length === 1) this.#hasEmptied = true;
+    this.#gather(open, atUs);
   }
 
-  advanceTo(atUs: number): void {
-    const crowd = this.#crowd ?? (atUs - this.#peak.atUs >= gatheringUs ? this.#begin() : undefined);
+  advanceTo(): void {
+    const crowd = this.#crowd;
     if (crowd === undefined) return;
     const followed = this.#recorder.follow(crowd.own);
     const isSwitched = followed.length < crowd.own.length;
@@ -62,16 +56,30 @@ export class CrowdCutter implements Cutter {
     this.#crowd = next.isOver ? undefined : next;
   }
 
-  #begin(): Draft<Crowd> | undefined {
-    if (this.#toldUs.size < 2) return undefined;
-    const { atUs, members } = this.#peak;
-    const { setup } = this.#past;
-    const told = members.filter((id) => Math.abs((this.#toldUs.get(id) ?? never) - atUs) < askingUs);
-    if (told.length < 2 || !setup?.mutex) return undefined;
-    const own = entriesBetween({ members, bars: this.#past.bars }, [atUs, atUs]).filter((entry) => !hasEnded(entry));
-    this.#peak = { atUs, members: [] };
+  #tell(node: number, atUs: number): void {
+    if (this.#past.bars.stateOf(node) !== 'down') this.#told.add(node);
+    // The member may be waiting already.
+    this.#gather(this.#listOpenEntries(atUs), atUs);
+  }
+
+  #listOpenEntries(atUs: number): readonly LockEntry[] {
+    return entriesBetween(this.#past, [atUs, atUs]).filter((entry) => !hasEnded(entry));
+  }
+
+  /** A crowd begins when all members but one compete. A member that was told to enter joins it for as long as it lasts. */
+  #gather(open: readonly LockEntry[], atUs: number): void {
+    const { members, bars, setup } = this.#past;
+    const told = open.filter(({ node }) => this.#told.has(node));
+    const crowd = this.#crowd;
+    if (crowd !== undefined) {
+      const joined = told.filter(({ node }) => crowd.own.every((entry) => entry.node !== node));
+      const isOn = open.some((entry) => crowd.own.some((own) => isSameEntry(own, entry)));
+      if (isOn) this.#crowd = { ...crowd, own: [...crowd.own, ...joined] };
+      return;
+    }
+    const running = members.filter((id) => bars.stateOf(id) === 'running');
+    if (!this.#hasEmptied || told.length < 2 || open.length < running.length - 1 || !setup?.mutex) return;
     this.#hasEmptied = false;
-    if (own.length < 2) return undefined;
-    return { ...this.#past.beginEpisode('crowd', atUs, null), algorithm: setup.mutex, own };
+    this.#crowd = { ...this.#past.beginEpisode('crowd', atUs, null), algorithm: setup.mutex, own: open };
   }
 }

@@ -2,7 +2,7 @@
 
 import type { NodeState, SilentState } from '../../core/node-state.ts';
 import type { MessageRowOutcome } from '../frames/message-outcomes.ts';
-import type { ConsoleEvent, SetupView } from '../frames/records.ts';
+import type { CommandNote, ConsoleEvent, SetupView } from '../frames/records.ts';
 
 export interface Entry {
   /** An entry keeps its number while it grows. */
@@ -12,11 +12,27 @@ export interface Entry {
 
 export type NodeChangeKind = 'started' | 'crashed' | 'stopped' | 'restarted' | 'resumed' | SilentState;
 
-/** Something that was done to the cluster. The same change of several nodes at about the same time is one change. */
+/**
+ * One action of the user, or something that happened to nodes without one. Its kind is what the nodes' events show, and
+ * `command` as long as they show nothing. `stalled` is a time in which nodes did not run, and that only they noticed.
+ */
 export interface Change extends Entry {
-  readonly kind: NodeChangeKind | 'partitioned' | 'healed' | 'link-fault' | 'clock-fault' | 'switched';
+  readonly kind:
+    | NodeChangeKind
+    | 'stalled'
+    | 'partitioned'
+    | 'healed'
+    | 'link-fault'
+    | 'clock-fault'
+    | 'switched'
+    | 'command';
   readonly nodes: readonly number[];
-  /** The records of the change, with each node's own time. A link fault that expires has none. */
+  /** The commands of the action, if the history has them. */
+  readonly commands?: readonly CommandNote[];
+  /**
+   * The records of the change, with each node's own time. A link command has one for each sender, also for one that was
+   * down. A link fault that expires has none.
+   */
   readonly events: readonly ConsoleEvent[];
   /** Of `healed`: the records with which the faults had begun. */
   readonly ended?: readonly ConsoleEvent[];
@@ -25,6 +41,8 @@ export interface Change extends Entry {
   /** Of `restarted`: the members that accepted a leader without an election. */
   readonly rejoins?: readonly { readonly node: number; readonly leader: number; readonly atUs: number }[];
 }
+
+export const givenUsOf = ({ trueUs, afterUs }: CommandNote): number => trueUs + afterUs;
 
 /** A message that was sent, and what became of it. It stays `flying` if nothing more was recorded. */
 export interface RecordedMessage {

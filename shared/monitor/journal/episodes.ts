@@ -6,7 +6,7 @@ import type { Election, Partition, Switch } from './leader-episodes.ts';
 import type { LockEpisode } from './lock-episodes.ts';
 
 export * from './clock-episodes.ts';
-export type * from './entries.ts';
+export * from './entries.ts';
 export type * from './leader-episodes.ts';
 export type * from './lock-episodes.ts';
 

@@ -21,8 +21,8 @@ const maxCurveValues = 20_000;
 const maxCloseUps = 6;
 const emptyCurve: OffsetCurve = { intervalUs: 1_000_000, samples: [] };
 
-const localKinds: readonly Change['kind'][] = ['link-fault', 'clock-fault', 'switched'];
-const stallKinds: readonly Change['kind'][] = ['paused', 'unreachable', 'resumed'];
+const localKinds: readonly Change['kind'][] = ['link-fault', 'clock-fault', 'switched', 'command'];
+const stallKinds: readonly Change['kind'][] = ['paused', 'unreachable', 'resumed', 'stalled'];
 /** A busy machine stalls nodes while they start. A stall that ends this soon after the start counts as part of it. */
 const startUs = 10_000_000;
 

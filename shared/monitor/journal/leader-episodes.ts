@@ -45,6 +45,8 @@ export interface Partition extends EpisodeOf<'partition'> {
   readonly healedUs: number | null;
   readonly absences: readonly Absence[];
   readonly leaders: readonly Period[];
+  /** The nodes that led beside another one, and for how long in all. That is `null` while several lead. */
+  readonly rivals: { readonly nodes: readonly number[]; readonly forUs: number | null } | null;
   /** The suspicions of a leader, the accepted leaders and the step-downs. */
   readonly events: readonly ConsoleEventOf<'heartbeat.suspected' | 'election.elected' | 'election.stepped-down'>[];
   /** Whether there were more of these. */

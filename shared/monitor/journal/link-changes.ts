@@ -1,13 +1,15 @@
 /**
- * Records the changes of the network. Each node records a link fault for its own links, so one command is many events.
+ * Records the changes of the network. A command says what every sender is to do, so it is one change at its own time.
+ *
+ * Some histories lack the commands. Each node records a link fault for its own links, so one command is then many events.
  * To heal one of several faults, the nodes end them all and begin the others again. So this file waits until the events
  * of a command are complete, and then compares the active faults with those before.
  */
 
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { toRecord } from '../frames/records.ts';
+import { type CommandNote, type ConsoleEvent, toRecord } from '../frames/records.ts';
 import type { ChangeCutter } from './changes.ts';
-import type { Change, Cut } from './episodes.ts';
+import { type Change, type Cut, givenUsOf } from './episodes.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';
 
 /** Most nodes record a command within this time. */
@@ -51,6 +53,9 @@ export class LinkChangeCutter implements Cutter {
   /** The nodes that have not recorded the last heal. */
   #unhealed = new Set<number>();
 
+  /** From the first command on, the nodes' own records only repeat the commands. */
+  #hasCommands = false;
+
   constructor(past: RecentPast, changes: ChangeCutter, onCut: OnCut) {
     this.#past = past;
     this.#changes = changes;
@@ -58,7 +63,30 @@ export class LinkChangeCutter implements Cutter {
   }
 
   observe(event: HistoryEvent): void {
-    if (event.kind === 'link.shaped') this.#pending.push(event);
+    if (event.kind === 'link.shaped' && !this.#hasCommands) this.#pending.push(event);
+  }
+
+  recordCommand(command: CommandNote): void {
+    const atUs = givenUsOf(command);
+    if (this.#pending.length > 0) this.#takeCommands(this.#pending.splice(0));
+    this.#hasCommands = true;
+    this.advanceTo(atUs);
+    const { links = [], node, incarnation, seq, clockUs, lamport } = command;
+    const header = { kind: 'link.shaped', node, incarnation, seq, clockUs, lamport, trueUs: atUs };
+    const records = links.map((link) => ({ ...header, ...link }) as Shaped);
+    const change = command.verb === 'heal' ? this.#heal(command, records) : this.#begin(records, undefined, [command]);
+    if (change === undefined) this.#changes.list(command);
+  }
+
+  /** Without `records`, the command ends all faults. */
+  #heal(command: CommandNote, records: readonly Shaped[]): Change | undefined {
+    const isNamed = ({ event }: Fault): boolean =>
+      records.some((one) => one.node === event.node && keyOf(one) === keyOf(event) && `${one.to}` === `${event.to}`);
+    const named = [...Map.groupBy(this.#active, ({ change }) => change.id).values()].findLast((own) =>
+      own.every(isNamed),
+    );
+    const isKept = (fault: Fault): boolean => records.length > 0 && !named?.includes(fault);
+    return this.#keep(givenUsOf(command), [command], isKept, [command]);
   }
 
   advanceTo(atUs: number): void {
@@ -106,25 +134,37 @@ export class LinkChangeCutter implements Cutter {
     return this.#past.journal.changes.find(({ id }) => id === old?.change.id);
   }
 
-  #begin(same: readonly Shaped[], old: Change | undefined): void {
+  #begin(same: readonly Shaped[], old: Change | undefined, commands?: Change['commands']): Change | undefined {
     const news = same.filter(({ node }) => !old?.nodes.includes(node));
     const [first] = news;
-    if (first === undefined) return;
+    if (first === undefined) return undefined;
     const kind = first.verb === 'partition' ? 'partitioned' : 'link-fault';
     const records = news.map(toRecord);
-    const change = old ? this.#changes.extend(old, records) : this.#changes.add(kind, first.trueUs, records);
+    const change = old
+      ? this.#changes.extend(old, records)
+      : this.#changes.add(kind, first.trueUs, records, commands && { commands });
     if (first.verb !== 'break') this.#active = [...this.#active, ...news.map((event) => ({ event, change }))];
     if (kind === 'partitioned') this.#reportCuts(change);
+    return change;
   }
 
   /** Ends all other faults. */
-  #keep(atUs: number, heals: readonly Shaped[], isKept: (fault: Fault) => boolean): void {
+  #keep(
+    atUs: number,
+    heals: readonly ConsoleEvent[],
+    isKept: (fault: Fault) => boolean,
+    commands?: Change['commands'],
+  ): Change | undefined {
     const ended = this.#active.filter((fault) => !isKept(fault));
-    if (ended.length === 0) return;
+    if (ended.length === 0) return undefined;
     this.#active = this.#active.filter(isKept);
     const records = ended.map(({ event }) => toRecord(event));
-    const change = this.#changes.add('healed', atUs, heals.map(toRecord), { ended: records });
+    const change = this.#changes.add('healed', atUs, heals.map(toRecord), {
+      ended: records,
+      ...(commands && { commands }),
+    });
     if (ended.some(isCut)) this.#reportCuts(change);
+    return change;
   }
 
   #reportCuts(change: Change): void {

@@ -1,13 +1,11 @@
 /** Cuts out each partition: the cut links, who led on each side, and how one leader remained. */
 
-import type { HistoryEvent } from '../../runtime/history.ts';
+import { type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
 import { toRecord } from '../frames/records.ts';
-import type { Change, Cut, Partition, PartitionOutline } from './episodes.ts';
+import type { Change, Cut, Partition, PartitionOutline, Period } from './episodes.ts';
 import { absencesBetween, leadersBetween } from './periods.ts';
 import { type Cutter, presenceKinds, type RecentPast } from './recent-past.ts';
 
-/** The sides have found each other this long after the heal. */
-const aftermathUs = 5_000_000;
 const maxEvents = 200;
 
 export class PartitionCutter implements Cutter {
@@ -31,16 +29,26 @@ export class PartitionCutter implements Cutter {
     }
     this.#update({ isOver: true });
     const head = this.#past.beginEpisode('partition', fromUs, change);
-    this.#episode = { ...head, cuts, healedUs: null, absences: [], leaders: [], events: [], isTruncated: false };
+    this.#episode = {
+      ...head,
+      cuts,
+      healedUs: null,
+      absences: [],
+      leaders: [],
+      rivals: null,
+      events: [],
+      isTruncated: false,
+    };
     this.#update({});
     for (const event of this.#past.eventsSince(fromUs)) this.observe(event);
   }
 
   observe(event: HistoryEvent): void {
-    const episode = this.#episode;
-    if (episode === undefined) return;
     const { kind, node, trueUs } = event;
-    if (!this.#past.members.includes(node)) return;
+    if (this.#episode === undefined || isMessageEvent(kind) || !this.#past.members.includes(node)) return;
+    this.#endAtNextFault();
+    const episode = this.#episode as Partition | undefined;
+    if (episode === undefined || trueUs < episode.fromUs) return;
     if (isStep(event, episode)) {
       const events = [...episode.events, toRecord(event)] as Partition['events'];
       this.#update(events.length > maxEvents ? { isTruncated: true } : { events }, trueUs);
@@ -48,7 +56,19 @@ export class PartitionCutter implements Cutter {
   }
 
   advanceTo(atUs: number): void {
-    if (atUs - (this.#episode?.healedUs ?? atUs) > aftermathUs) this.#update({ isOver: true });
+    this.#endAtNextFault();
+    if (atUs > (this.#episode?.healedUs ?? atUs) && this.#haveOneLeader()) this.#update({ isOver: true });
+  }
+
+  #endAtNextFault(): void {
+    const healedUs = this.#episode?.healedUs;
+    if (healedUs != null && this.#past.hasFaultAfter(healedUs)) this.#update({ isOver: true });
+  }
+
+  #haveOneLeader(): boolean {
+    const { state, runningMembers } = this.#past;
+    const leaders = new Set(runningMembers.map((id) => state.follows.get(id)?.leader));
+    return leaders.size <= 1 && [...leaders].every((id) => id !== undefined && runningMembers.includes(id));
   }
 
   #update(news: Partial<Partition>, atUs = 0): void {
@@ -56,7 +76,8 @@ export class PartitionCutter implements Cutter {
     const { fromUs } = this.#episode;
     const toUs = Math.max(this.#episode.toUs, atUs);
     const absences = absencesBetween(this.#past, fromUs, toUs);
-    const episode = { ...this.#episode, ...news, toUs, absences, leaders: leadersBetween(this.#past, fromUs, toUs) };
+    const leaders = leadersBetween(this.#past, fromUs, toUs);
+    const episode = { ...this.#episode, ...news, toUs, absences, leaders, rivals: findRivals(leaders, fromUs) };
     const { journal } = this.#past;
     journal.putEpisode(episode);
     if ('healedUs' in news || episode.isOver)
@@ -65,6 +86,20 @@ export class PartitionCutter implements Cutter {
           journal.putEpisode({ ...one, partition: outlineOf(episode) });
     this.#episode = episode.isOver ? undefined : episode;
   }
+}
+
+function findRivals(leaders: readonly Period[], sinceUs: number): Partition['rivals'] {
+  const periods = leaders.map(({ node, fromUs, toUs }) => ({ node, from: fromUs ?? sinceUs, to: toUs ?? Infinity }));
+  const times = [...new Set(periods.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b);
+  const shared = times.slice(1).flatMap((to, i) => {
+    const from = times[i] as number;
+    const nodes = periods.filter((one) => one.from <= from && to <= one.to).map(({ node }) => node);
+    return nodes.length > 1 ? { nodes, us: to - from } : [];
+  });
+  if (shared.length === 0) return null;
+  const forUs = shared.reduce((sum, { us }) => sum + us, 0);
+  const nodes = [...new Set(shared.flatMap((one) => one.nodes))].sort((a, b) => a - b);
+  return { nodes, forUs: Number.isFinite(forUs) ? forUs : null };
 }
 
 /** A follower's new term under the same leader is no step. */

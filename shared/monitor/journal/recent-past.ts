@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../core/protocol.ts';
 import { type ClockLimits, type ConfiguredClocks, clockLimitsOf } from '../../runtime/clock-limits.ts';
+import { initialClusterState, nextClusterState, stateOf } from '../../runtime/cluster-state.ts';
 import { type HistoryEvent, isNote } from '../../runtime/history.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import { LockFacts, type LockSettings } from '../lock/facts.ts';
@@ -17,6 +18,8 @@ const maxRecentEvents = 3_000;
 /** A partition can last for minutes. */
 const barRetentionUs = 600_000_000;
 
+const harmlessKinds: readonly Change['kind'][] = ['command', 'clock-fault'];
+
 export class RecentPast {
   readonly journal = new Journal();
   readonly nodes: readonly JournalNode[];
@@ -25,6 +28,8 @@ export class RecentPast {
   /** The cutters see the lock as it was before each event. */
   readonly lock: LockFacts;
   readonly clockSettings: ConfiguredClocks;
+  /** The state after the newest event. */
+  state = initialClusterState;
   /** The algorithms of the newest switch, or those with which the cluster started. */
   setup: SetupView | null = null;
   /** Before this time, the events of some nodes are missing. The journal begins here. */
@@ -45,6 +50,15 @@ export class RecentPast {
     return clockLimitsOf(this.clockSettings, this.setup ?? this.clockSettings);
   }
 
+  get runningMembers(): readonly NodeId[] {
+    return this.members.filter((id) => stateOf(this.state, id) === 'running');
+  }
+
+  /** Whether a node or the network has changed after `atUs`. What follows may have that cause. */
+  hasFaultAfter(atUs: number): boolean {
+    return this.journal.changes.some(({ kind, fromUs }) => fromUs > atUs && !harmlessKinds.includes(kind));
+  }
+
   nextEpisodeId(): number {
     this.#lastEpisodeId += 1;
     return this.#lastEpisodeId;
@@ -60,6 +74,7 @@ export class RecentPast {
     // A late console learns from the node's next clock segment whether it leads.
     if (kind !== 'node.started' && !isNote(kind) && this.bars.bars(node, 'up').length === 0) this.bars.recordGap(event);
     this.bars.addEvent(event);
+    this.state = nextClusterState(this.state, event);
     if (kind === 'clock.line') return;
     this.#events[this.#eventCount % maxRecentEvents] = event;
     this.#eventCount += 1;

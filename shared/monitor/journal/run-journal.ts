@@ -4,14 +4,14 @@ import { RunChecker } from '../../checkers/run-checker.ts';
 import { type NodeState, notedState } from '../../core/node-state.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { TrueTime } from '../../core/time.ts';
-import type { HistoryEvent } from '../../runtime/history.ts';
+import { type HistoryEvent, isCommandNote } from '../../runtime/history.ts';
 import { settingsOf } from '../../runtime/node/setup.ts';
 import { electionConfigOf, mutexConfigOf } from '../../runtime/tuning.ts';
 import { checkedClusterOf, configOf, type RunStart, type Scenario } from '../../simulation/scenario/scenario.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import { isAboutLock } from '../lock/facts.ts';
 import type { Journal } from './journal.ts';
-import { dueTimeOf, listPauseNotes, type PauseNote } from './planned-pauses.ts';
+import { dueTimeOf, listTimelineNotes, type TimelineNote } from './timeline-notes.ts';
 import { JournalWriter } from './writer.ts';
 
 const advanceUs = 1_000_000;
@@ -29,8 +29,8 @@ export class RunJournal {
   readonly #checker: RunChecker;
   readonly #ownsChecker: boolean;
   /** The next one is last. */
-  readonly #pauseNotes: PauseNote[];
-  readonly #starts = new Map<NodeId, HistoryEvent>();
+  readonly #notes: TimelineNote[];
+  readonly #incarnations = new Map<NodeId, number>();
   readonly #states = new Map<NodeId, NodeState>();
   #hasAbsentNode = false;
   #nextAdvanceUs = 0;
@@ -41,7 +41,7 @@ export class RunJournal {
     const { election, mutex, faults, isFromConsole = false } = checkedClusterOf(run);
     this.#checker = checker ?? new RunChecker({ election, faults, isFromConsole, hasJournal: true });
     this.#ownsChecker = checker === undefined;
-    this.#pauseNotes = listPauseNotes(run).toReversed();
+    this.#notes = listTimelineNotes(run).toReversed();
     const lock = { mutex: mutex ?? mutexConfigOf({}), election, faults };
     this.writer = new JournalWriter(scenario.nodes, lock, configOf(scenario, 'member'));
     this.writer.assumeSetup(firstSetupOf(scenario));
@@ -49,11 +49,11 @@ export class RunJournal {
 
   readonly stateOf = (node: NodeId): NodeState => this.#states.get(node) ?? 'starting';
 
-  /** Takes the entries that the checkers get (`createCheckedFilter`), in order of true time. */
+  /** Takes the entries that the checkers get (`createCheckedFilter`) and the notes of commands, in order of true time. */
   observe(event: HistoryEvent): void {
     this.#passTo(event.trueUs);
-    if (event.kind === 'node.started') this.#starts.set(event.node, event);
-    if (this.#ownsChecker) this.#checker.observe(event);
+    if (event.kind === 'node.started') this.#incarnations.set(event.node, event.incarnation);
+    if (this.#ownsChecker && !isCommandNote(event.kind)) this.#checker.observe(event);
     this.#write(event);
   }
 
@@ -77,10 +77,11 @@ export class RunJournal {
 
   /** No more events before `trueUs` will come. */
   #passTo(trueUs: number): void {
-    for (let note = this.#pauseNotes.at(-1); note && dueTimeOf(note) <= trueUs; note = this.#pauseNotes.at(-1)) {
-      this.#pauseNotes.pop();
-      const start = this.#starts.get(note.node);
-      if (start !== undefined) this.#write({ ...start, ...note, state: 'paused' } as unknown as HistoryEvent);
+    for (let note = this.#notes.at(-1); note && dueTimeOf(note) <= trueUs; note = this.#notes.at(-1)) {
+      this.#notes.pop();
+      const incarnation = this.#incarnations.get(note.node);
+      const header = { seq: 0, incarnation: incarnation ?? 0, clockUs: note.trueUs, lamport: 0 };
+      if (incarnation !== undefined || isCommandNote(note.kind)) this.#write({ ...header, ...note } as HistoryEvent);
     }
     if (trueUs <= this.#nextAdvanceUs) return;
     this.#advanceTo(trueUs - 1);

@@ -2,7 +2,7 @@
 
 import type { Duration } from '../../core/time.ts';
 import { clockLimitsOf } from '../../runtime/clock-limits.ts';
-import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
+import { type EventOf, endsRequest, type HistoryEvent } from '../../runtime/history.ts';
 import { choiceOf, isSameChoice } from '../../runtime/node/setup.ts';
 import type { SetupView } from '../frames/records.ts';
 import { toRecord } from '../frames/records.ts';
@@ -10,9 +10,6 @@ import type { ChangeCutter } from './changes.ts';
 import type { Switch } from './episodes.ts';
 import { absencesBetween } from './periods.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';
-
-/** A member that switches later than this after the last one has missed the switch, and only catches up. */
-const quietUs = 3_000_000;
 
 export class SwitchCutter implements Cutter {
   readonly #past: RecentPast;
@@ -30,6 +27,7 @@ export class SwitchCutter implements Cutter {
   observe(event: HistoryEvent): void {
     if (event.kind === 'node.switched') this.#recordSwitch(event);
     if (event.kind !== 'node.switched' && event.kind !== 'node.opened') return;
+    this.#endAtNextFault();
     const episode = this.#episode;
     if (episode?.setup.number !== event.number || !this.#past.members.includes(event.node)) return;
     if (isSameChoice(this.#setups.get(event.node) ?? episode.setup, episode.setup))
@@ -49,7 +47,7 @@ export class SwitchCutter implements Cutter {
     if (number >= (past.setup?.number ?? 0)) past.setup = setup;
     if (isKnown || number <= (before?.number ?? 0)) return;
     this.#update({ isOver: true });
-    const cause = this.#changes.add('switched', fromUs, [toRecord(event)], { before: this.#withPeriod(before, setup) });
+    const cause = this.#changes.record('switched', event, { before: this.#withPeriod(before, setup) });
     this.#episode = { ...past.beginEpisode('switch', fromUs, cause), setup, before, absences: [], events: [] };
   }
 
@@ -59,8 +57,18 @@ export class SwitchCutter implements Cutter {
     return { ...before, period: clockLimitsOf(this.#past.clockSettings, before).periodUs as Duration };
   }
 
-  advanceTo(atUs: number): void {
-    if (atUs - (this.#episode?.toUs ?? atUs) > quietUs) this.#update({ isOver: true });
+  /** A switch has ended when every running member has made it, and has opened the new lock if there is one. */
+  advanceTo(): void {
+    this.#endAtNextFault();
+    if (this.#episode === undefined) return;
+    const { events, cause } = this.#episode;
+    const lastKind = cause.events.some(endsRequest) ? 'node.opened' : 'node.switched';
+    const isDone = (id: number): boolean => events.some(({ kind, node }) => kind === lastKind && node === id);
+    if (this.#past.runningMembers.every(isDone)) this.#update({ isOver: true });
+  }
+
+  #endAtNextFault(): void {
+    if (this.#episode !== undefined && this.#past.hasFaultAfter(this.#episode.fromUs)) this.#update({ isOver: true });
   }
 
   #update(news: Partial<Switch>): void {

@@ -7,8 +7,10 @@
 import type { RecentElection } from '../../checkers/election/tracker.ts';
 import { notedState } from '../../core/node-state.ts';
 import type { ConfiguredClocks } from '../../runtime/clock-limits.ts';
+import { isLinkCommandName } from '../../runtime/faults/types.ts';
 import { type HistoryEvent, isNote } from '../../runtime/history.ts';
 import type { SetupView } from '../frames/live-frames.ts';
+import { type ConsoleEvent, toRecord } from '../frames/records.ts';
 import { isAboutLock, type LockFacts, type LockSettings } from '../lock/facts.ts';
 import { ChangeCutter } from './changes.ts';
 import { CloseUpCutter } from './close-ups.ts';
@@ -33,6 +35,8 @@ export class JournalWriter {
   readonly #convergences: ConvergenceCutter;
   readonly #elections: ElectionCutter;
   readonly #recorder: LockRecorder;
+  readonly #changes: ChangeCutter;
+  readonly #links: LinkChangeCutter;
   readonly #crowds: CrowdCutter;
   readonly #cutters: readonly Cutter[];
   #nextStepUs = 0;
@@ -43,13 +47,15 @@ export class JournalWriter {
     const partitions = new PartitionCutter(past);
     this.lockFacts = past.lock;
     this.#past = past;
+    this.#changes = changes;
+    this.#links = new LinkChangeCutter(past, changes, (change, cuts) => partitions.recordCuts(change, cuts));
     this.#convergences = new ConvergenceCutter(past);
     this.#elections = new ElectionCutter(past);
     this.#recorder = new LockRecorder(past);
     this.#crowds = new CrowdCutter(past, this.#recorder);
     this.#cutters = [
       changes,
-      new LinkChangeCutter(past, changes, (change, cuts) => partitions.recordCuts(change, cuts)),
+      this.#links,
       partitions,
       new SwitchCutter(past, changes),
       this.#convergences,
@@ -77,7 +83,7 @@ export class JournalWriter {
 
   observe(event: HistoryEvent): void {
     if (isNote(event.kind) && notedState(event) === undefined) {
-      this.#crowds.recordNote(event);
+      this.#recordCommand(toRecord(event));
       return;
     }
     this.#pass(event.trueUs - 1);
@@ -92,6 +98,15 @@ export class JournalWriter {
   advanceTo(atUs: number, elections: readonly RecentElection[]): void {
     this.#pass(atUs);
     for (const election of elections) this.#elections.record(election);
+  }
+
+  #recordCommand(note: ConsoleEvent): void {
+    this.#pass(note.trueUs - 1);
+    this.#crowds.recordNote(note);
+    if (note.kind === 'command.result') this.#changes.recordResult(note);
+    if (note.kind !== 'command.given') return;
+    if (isLinkCommandName(note.verb)) this.#links.recordCommand(note);
+    else this.#changes.recordCommand(note);
   }
 
   #pass(atUs: number): void {

@@ -3,7 +3,8 @@
 import type { NameOf } from '../../core/text/names.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import { switchedParts } from '../../runtime/sentences/events.ts';
-import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
+import { shortenDurations } from '../../simulation/scenario/text.ts';
+import type { CommandNote, ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
 import { type Change, type Cut, syncSwitchOf } from '../journal/episodes.ts';
 import type { Journal } from '../journal/journal.ts';
 import { sidesOf } from '../journal/sides.ts';
@@ -49,6 +50,8 @@ export function describeChange(change: Change, nameOf: NameOf): string {
     }
     case 'switched':
       return labelSwitch(change);
+    case 'command':
+      return describeCommands(change, nameOf);
     default:
       return describeNodes(change, subject);
   }
@@ -57,7 +60,33 @@ export function describeChange(change: Change, nameOf: NameOf): string {
 function describeNodes({ kind, nodes }: Change, subject: string): string {
   if (kind === 'started' && nodes.length > 1) return 'The cluster started';
   if (kind === 'paused') return `${subject} ${nodes.length === 1 ? 'was' : 'were'} paused`;
+  if (kind === 'stalled') return `${subject} did not run`;
   return `${subject} ${kind === 'unreachable' ? 'became unreachable' : kind}`;
+}
+
+const forSpan = (us: number | null | undefined): string => (us == null ? '' : ` for ${formatTimeSpan(us)}`);
+
+/** The commands of one action, if no event shows their effect. */
+function describeCommands({ commands = [], nodes }: Change, nameOf: NameOf): string {
+  const were = `${listNames(nodes, nameOf)} ${nodes.length === 1 ? 'was' : 'were'}`;
+  const verb = commands[0]?.verb;
+  if (verb === 'enter' && nodes.length > 0) return `${were} told to request the lock`;
+  if (verb === 'elect' && nodes.length > 0) return `${were} told to start an election`;
+  return [...new Set(commands.map(describeCommand))].join('. ');
+}
+
+function describeCommand({ verb, args, lasts }: CommandNote): string {
+  const [node, factor] = args;
+  if (verb !== 'slow') return `The command “${[verb, ...args].join(' ')}” was given`;
+  return factor === '1'
+    ? `${node} was set to its normal speed`
+    : `${node} was set to run ${factor} times slower${forSpan(lasts)}`;
+}
+
+/** What the nodes' events do not show of a change of their state. */
+function describeDetail({ kind, nodes, fromUs, events, commands = [] }: Change): string {
+  if (kind === 'stalled') return forSpan(Math.min(...events.map(({ trueUs }) => trueUs)) - fromUs);
+  return commands[0]?.verb === 'wipe' ? ` and lost ${nodes.length === 1 ? 'its' : 'their'} stored state` : '';
 }
 
 /** All that was recorded of a change, for a list of them. */
@@ -66,14 +95,13 @@ export function describeChangeInFull(change: Change, nameOf: NameOf): string {
   const links = linkEventsIn(events);
   const cuts = links.map(({ node, to }) => ({ from: node, to }));
   const faultOf = ({ verb, how }: ConsoleEventOf<'link.shaped'>): string =>
-    verb === 'partition' ? 'partition' : `fault “${`${verb} ${how}`.trim()}”`;
+    verb === 'partition' ? 'partition' : `fault “${shortenDurations(`${verb} ${how}`.trim())}”`;
   switch (kind) {
     case 'partitioned':
       return describeCuts(cuts, nameOf);
     case 'link-fault': {
       const first = links[0] as ConsoleEventOf<'link.shaped'>;
-      const span = first.lasts === null ? '' : ` for ${formatTimeSpan(first.lasts)}`;
-      return `The links ${describeLinks(cuts, nameOf)} got the ${faultOf(first)}${span}`;
+      return `The links ${describeLinks(cuts, nameOf)} got the ${faultOf(first)}${forSpan(first.lasts)}`;
     }
     case 'healed':
       return `${formatAll([...new Set(linkEventsIn(ended).map(faultOf))].map((name, i) => `${i === 0 ? 'The' : 'the'} ${name}`))} ended`;
@@ -81,8 +109,12 @@ export function describeChangeInFull(change: Change, nameOf: NameOf): string {
       return describeClockFaults(events, nameOf);
     case 'switched':
       return describeSwitch(change, nameOf);
-    default:
-      return [describeNodes(change, listNames(nodes, nameOf)), ...describeRejoins(rejoins, nameOf)].join('. ');
+    case 'command':
+      return describeCommands(change, nameOf);
+    default: {
+      const sentence = describeNodes(change, listNames(nodes, nameOf)) + describeDetail(change);
+      return [sentence, ...describeRejoins(rejoins, nameOf)].join('. ');
+    }
   }
 }
 
@@ -180,7 +212,7 @@ const describeRejoins = (rejoins: NonNullable<Change['rejoins']>, nameOf: NameOf
   [...Map.groupBy(rejoins, ({ leader }) => leader)].map(([leader, same]) => {
     const nodes = same.map(({ node }) => node);
     const kind = nodes.every((node) => node < leader) ? 'a higher leader' : 'a leader';
-    return `${listNames(nodes, nameOf)} found ${kind}, ${nameOf(leader)}, so no election was needed`;
+    return `${listNames(nodes, nameOf)} found ${kind}, ${nameOf(leader)}, and so started no election`;
   });
 
 /** Returns `undefined` unless the cluster's last change was such a restart, and no election has followed. */

@@ -7,10 +7,10 @@ import { describeWinners } from '../frames/leaders.ts';
 import type { Election } from '../journal/episodes.ts';
 import { isCutOff } from '../journal/sides.ts';
 import { isRunning, rivalsOf } from '../steps/election/diagram.ts';
-import { describeLeaders } from '../steps/partition.ts';
 import { titleOf } from './algorithms.ts';
 import { describeChangeInFull, describeCuts } from './changes.ts';
 import { formatCount, formatTimeSpan } from './format.ts';
+import { describeLeaders } from './partition.ts';
 
 /** The other nodes that led at its end, or else the partition. */
 function describeRivals(election: Election, nameOf: NameOf): readonly string[] {

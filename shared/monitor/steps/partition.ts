@@ -1,10 +1,9 @@
 /** Tells a partition: who came to lead on each side, and who led after its end. */
 
-import { formatAll } from '../../core/text/plural.ts';
 import type { Mark } from '../../simulation/diagram/types.ts';
 import type { Partition, Period } from '../journal/episodes.ts';
-import { describeCuts } from '../sentences/changes.ts';
 import { formatTimeSpan } from '../sentences/format.ts';
+import { describeBeginning, describeLeaders, describePartition, describeRivals } from '../sentences/partition.ts';
 import { tellGroups } from './arrows.ts';
 import { drawMarks, periodBarOf, splitLanes, type Wording, word } from './periods.ts';
 import type { GroupPicture } from './pictures.ts';
@@ -35,11 +34,6 @@ const clip = <P extends Period>(periods: readonly P[], sinceUs: number, untilUs:
 const leadersBefore = ({ leaders }: Partition, atUs: number): readonly number[] =>
   clip(leaders, atUs, atUs).map(({ node }) => node);
 
-export function describeLeaders(ids: readonly number[], nameOf: (id: number) => string): string {
-  if (ids.length > 1) return `${formatAll(ids.map(nameOf))} lead at the same time`;
-  return ids[0] === undefined ? 'there is no leader' : `${nameOf(ids[0])} is the only leader`;
-}
-
 function draw(partition: Partition, cast: Cast, sinceUs: number, untilUs: number): GroupPicture {
   const members = cast.nodes.filter(({ role }) => role === 'member');
   const marks = partition.events
@@ -51,9 +45,6 @@ function draw(partition: Partition, cast: Cast, sinceUs: number, untilUs: number
   const lanes = sinceUs === partition.healedUs ? members : splitLanes(members, partition.cuts);
   return drawMarks(lanes, marks, clip(partition.absences, sinceUs, untilUs), leads);
 }
-
-const describeBeginning = ({ cuts, cause }: Partition, nameOf: Cast['nameOf']): string =>
-  describeCuts(cuts, nameOf, cause?.kind === 'healed');
 
 /** The steps while the links were cut, and those after it. */
 function tellPhases(partition: Partition, cast: Cast): readonly (readonly StoryStep[])[] {
@@ -70,7 +61,9 @@ function tellPhases(partition: Partition, cast: Cast): readonly (readonly StoryS
       { text: `${ending}, ${leadersAt(untilUs)}.`, picture, note: isTruncated ? 'Later steps are left out.' : '' },
     ];
   }
-  const during = tell(describeBeginning(partition, cast.nameOf), fromUs, healedUs ?? never, 'With the links still cut');
+  const rivals = describeRivals(partition, cast.nameOf).map((text) => `${text}. `);
+  const ending = healedUs === null ? 'With the links still cut' : 'At the end of the partition';
+  const during = tell(describeBeginning(partition, cast.nameOf), fromUs, healedUs ?? never, rivals.join('') + ending);
   if (healedUs === null) return [during];
   return [
     during,
@@ -79,15 +72,7 @@ function tellPhases(partition: Partition, cast: Cast): readonly (readonly StoryS
 }
 
 export const partitionTeller: Teller<Partition> = {
-  headline(partition, { nameOf }) {
-    const { fromUs, healedUs } = partition;
-    const leaders = leadersBefore(partition, healedUs ?? never).map(nameOf);
-    return [
-      describeBeginning(partition, nameOf),
-      ...(leaders.length > 1 ? [`${formatAll(leaders)} led at the same time`] : []),
-      ...(healedUs === null ? [] : [`it ended after ${formatTimeSpan(healedUs - fromUs)}`]),
-    ].join('; ');
-  },
+  headline: (partition, { nameOf }) => describePartition(partition, nameOf),
   figures: (partition, cast) =>
     tellPhases(partition, cast).map((steps) => {
       const last = steps.at(-1) as StoryStep;

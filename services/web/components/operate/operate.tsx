@@ -24,6 +24,7 @@ import {
   openDialog,
   operatorCapabilities,
   pendingConfirmation,
+  requestAll,
   requestCommand,
   sendCommand,
 } from '../../data/control/operator.ts';
@@ -128,10 +129,6 @@ const ClusterCommands = () => (
 );
 
 const selectedNode = (): string => store.selected.peek() ?? '';
-
-function requestAll(commands: readonly OperatorCommand[]): void {
-  for (const command of commands) requestCommand(command);
-}
 
 function killLeaderCommands(): readonly OperatorCommand[] {
   const leader = store.shown.value?.leader;

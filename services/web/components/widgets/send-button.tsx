@@ -1,7 +1,7 @@
 /** The button for every command. It shows that its commands are working, and keeps the focus when it goes off. */
 import type { ComponentProps } from 'preact';
 import type { OperatorCommand } from '../../data/control/commands.ts';
-import { requestCommand } from '../../data/control/operator.ts';
+import { requestAll } from '../../data/control/operator.ts';
 import { isWorking } from '../../data/control/working.ts';
 
 type Props = ComponentProps<'button'> & {
@@ -17,7 +17,7 @@ export function SendButton({ commands, reportsSuccess = true, onSent, ...attribu
   const onClick = ({ detail }: MouseEvent): void => {
     // By the second click of a double click, this place may offer another command, such as to kill the next leader.
     if (isOff || isBusy || detail > 1) return;
-    for (const command of commands) requestCommand(command, { reportsSuccess });
+    requestAll(commands, { reportsSuccess });
     onSent?.();
   };
   return <button {...attributes} type="button" aria-disabled={isOff || isBusy} aria-busy={isBusy} onClick={onClick} />;

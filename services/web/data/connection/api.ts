@@ -20,6 +20,7 @@ export interface CommandRequest {
   readonly verb: string;
   readonly args: readonly (string | number)[];
   readonly when?: TermGuard;
+  readonly group?: string;
 }
 
 export interface CommandResponse {

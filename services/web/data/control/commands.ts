@@ -16,6 +16,8 @@ import { describeFault } from '../../text/faults.ts';
 export interface OperatorCommand {
   readonly verb: string;
   readonly args: readonly (string | number)[];
+  /** The same for all commands of one press of a button. */
+  readonly group?: string;
   /** The text shown after the command succeeds, such as `master crashed`. */
   readonly summary: string;
   /** The text shown before the reason if the command is refused. By default, it is the command itself. */

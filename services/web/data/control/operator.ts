@@ -51,12 +51,18 @@ export function requestCommand(command: OperatorCommand, { reportsSuccess = true
   else pendingConfirmation.value = { command, reason };
 }
 
+/** Sends the commands of one press of a button. The history records them as one action. */
+export function requestAll(commands: readonly OperatorCommand[], { reportsSuccess = true } = {}): void {
+  const group = commands.length > 1 ? { group: newId() } : {};
+  for (const command of commands) requestCommand({ ...command, ...group }, { reportsSuccess });
+}
+
 /** If the command is not executed, a notice gives the reason. */
 export async function sendCommand(command: OperatorCommand, { reportsSuccess = true } = {}): Promise<void> {
-  const { verb, args, summary, failure = [verb, ...args].join(' '), guarded, undo, next } = command;
+  const { verb, args, summary, failure = [verb, ...args].join(' '), guarded, undo, next, group } = command;
   const { leader = null, term = null } = store.shown.peek() ?? {};
   const when = guarded === 'always' || (guarded === 'leader' && args[0] === leader) ? { when: { term } } : {};
-  const response = post({ id: newId(), verb, args, ...when });
+  const response = post({ id: newId(), verb, args, ...when, ...(group !== undefined && { group }) });
   void markWorking(command, response);
   const { ok, error, fault, shellCommand } = await response;
   if (!ok) showNotice({ ok, text: `${failure}: ${error}`, shellCommand });

@@ -23,10 +23,11 @@ function labelSwitch({ events: [event], before }: Change): string | undefined {
   return changed.length === 0 ? undefined : changed.map((part) => labels[part]).join(', ');
 }
 
-function labelClockFault({ nodes, events }: Change, nameOf: NameOf): string {
+function labelClockFault({ nodes, events, commands }: Change, nameOf: NameOf): string {
+  if (commands?.[0]?.verb === 'scramble') return 'scramble';
   const verbs = [...new Set(events.map((event) => (event.kind === 'clock.fault' ? event.fault : 'lie')))].join(', ');
   if (nodes.length === 1) return `${verbs} ${nodes.map(nameOf).join()}`;
-  return verbs === 'step' ? 'scramble' : `${verbs} ${nodes.length} clocks`;
+  return `${verbs} ${nodes.length} clocks`;
 }
 
 /** Returns `undefined` for a change that gets no mark. */
@@ -44,6 +45,8 @@ export function labelChange(change: Change, nameOf: NameOf): string | undefined 
       return labelClockFault(change, nameOf);
     case 'switched':
       return labelSwitch(change);
+    case 'command':
+      return change.commands?.[0]?.verb;
     default:
       return describeChange(change, nameOf);
   }

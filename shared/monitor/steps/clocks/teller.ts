@@ -32,7 +32,9 @@ function describeOccasion(convergence: Convergence, { nameOf }: Cast): string {
   const { origin, nodes, cause } = convergence;
   const names = formatAll(nodes.map(nameOf));
   if (origin === 'console') return 'when the console started';
-  if (origin === 'jump') return isScramble(convergence) ? 'after a scramble' : `after ${names}’s clock jumped`;
+  if (isScramble(convergence)) return 'after a scramble';
+  if (origin === 'jump')
+    return nodes.length > 1 ? `after the clocks of ${names} jumped` : `after ${names}’s clock jumped`;
   if (origin !== 'repair') return `when ${names} ${origin === 'join' ? 'started' : 'came back'}`;
   if (cause?.kind === 'switched') return 'when the synchronisation was resumed';
   return cause?.kind === 'healed' ? 'when the network was healed' : 'when a frozen clock ran again';
@@ -53,6 +55,9 @@ function describeSpread(convergence: Convergence, cast: Cast): string {
   const errorsUs = origin === 'start' ? starts.map(({ errorUs }) => errorUs) : (samples[0]?.errorsUs ?? []);
   const firstUs = roundedSpreadOf(errorsUs);
   const apart = `${formatTimeSpan(firstUs)} apart`;
+  // Nodes come back one after another.
+  if (origin === 'restart' && convergence.nodes.length > 1)
+    return `were up to ${formatTimeSpan(peakUs)} apart ${describeOccasion(convergence, cast)}`;
   if (origin !== 'start') return `were ${apart} ${describeOccasion(convergence, cast)}`;
   return firstUs <= limits.inSyncUs && peakUs > limits.inSyncUs ? `started ${apart} and ${moved}` : `started ${apart}`;
 }

@@ -8,6 +8,7 @@
 import { formatTerm } from '../../../../../shared/core/protocol.ts';
 import { type Duration, later, sum, type TrueTime } from '../../../../../shared/core/time.ts';
 import { recordHeal, recordLinkFault, recordNodeFault } from '../../../../../shared/monitor/commands/fault-records.ts';
+import { groupAt, linksOf, recordCommand, toGivenCommand } from '../../../../../shared/monitor/commands/given.ts';
 import { isProcessCommand, recordProcessFault } from '../../../../../shared/monitor/commands/process-commands.ts';
 import { noMemberUp, switchConflict } from '../../../../../shared/monitor/commands/refusals.ts';
 import { commandTimeoutMs, deliveryErrorsOf, processErrorsOf } from '../../../../../shared/monitor/commands/results.ts';
@@ -18,6 +19,7 @@ import {
   recordTimeline,
 } from '../../../../../shared/monitor/commands/timeline-plans.ts';
 import type { FaultView, StateView } from '../../../../../shared/monitor/frames/live-frames.ts';
+import type { GivenCommand } from '../../../../../shared/monitor/frames/records.ts';
 import type { Monitor } from '../../../../../shared/monitor/monitor.ts';
 import { withExpiries } from '../../../../../shared/runtime/faults/intervals.ts';
 import { isLinkFault, type LastingLinkFault } from '../../../../../shared/runtime/faults/types.ts';
@@ -110,9 +112,11 @@ export class SimulatedCommands {
       case 'heal':
         return this.#heal(edit);
       case 'calm':
+        this.#note({ verb: 'calm', args: [], nodes: [] });
         this.#calm();
         return accepted;
       case 'timeline':
+        this.#note({ verb: edit.timeline.verb, args: [edit.timeline.name], nodes: [] });
         if (edit.isExclusive) this.#calm();
         this.#timelines.add(edit.timeline);
         this.#activeFaults();
@@ -144,8 +148,16 @@ export class SimulatedCommands {
     return this.#record(action);
   }
 
-  /** Updates the active faults after an action. Returns the number of a link fault. */
+  #note(command: GivenCommand): void {
+    const now = this.#sim.now();
+    // The monitor dates a pause by the node's last report.
+    const isPause = command.verb === 'pause' || command.verb === 'stall';
+    recordCommand(this.#monitor, { ...command, group: groupAt(now) }, now, isPause ? undefined : now);
+  }
+
+  /** Records an action, and updates the active faults. Returns the number of a link fault. */
   #record(action: Action): number | undefined {
+    this.#note(toGivenCommand(action, this.#scenario.nodes));
     if (isClusterRequest(action) || action.verb === 'break') return undefined;
     const monitor = this.#monitor;
     this.#activeFaults();
@@ -204,6 +216,8 @@ export class SimulatedCommands {
     const hasLeader = leader !== null && leader === this.#leadership().leader;
     const conflict = switchConflict(this.#setup, command);
     const eventCount = this.#history.length;
+    const { kind: _, ...choice } = command;
+    this.#note(toGivenCommand({ verb: 'switch', choice }, this.#scenario.nodes));
     if (leader !== null) this.#process(leader).deliver({ kind: 'command', command });
     const declined = this.#history.slice(eventCount).find((event) => event.kind === 'node.unswitched');
     const error = hasLeader ? (conflict ?? declined?.why) : noLeaderToSwitch;
@@ -217,6 +231,8 @@ export class SimulatedCommands {
         this.#linkFaults.has(id) && verb === fault.verb && args.join(' ') === fault.args && sinceUs === fault.sinceUs,
     );
     if (healed === undefined) return refusal('this fault is not active');
+    const links = linksOf(this.#linkFaults.get(healed.id) as LastingLinkFault<string>, this.#scenario.nodes);
+    this.#note({ verb: 'heal', args: [`${healed.id}`], nodes: [], links });
     recordHeal(this.#monitor, healed.id);
     const remaining = this.#activeFaults().flatMap(({ id, untilUs }) => {
       const active = this.#linkFaults.get(id);

@@ -6,8 +6,10 @@ import { notedState } from '../../../../../shared/core/node-state.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../../../shared/core/time.ts';
 import type { ServerFrame, SetupView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { firstSetupOf } from '../../../../../shared/monitor/journal/run-journal.ts';
+import { listCommandNotes } from '../../../../../shared/monitor/journal/timeline-notes.ts';
 import {
   type HistoryEvent,
+  isCommandNote,
   type MessageCount,
   messageOutcomes,
   zeroCount,
@@ -59,8 +61,9 @@ export class Recording implements RunSource {
     this.#switches = switchesIn(this.run.history).reduce(addSwitch, recorded);
     const setup = firstSetupOf(scenario);
     this.#setup = { ...setup, discipline: file.discipline ?? setup.discipline };
-    const commands = file.events.filter(({ kind }) => (kind as string) === 'command.result');
-    this.#events = [...this.run.history, ...commands.map(shift)].sort((a, b) => a.trueUs - b.trueUs);
+    const commands = file.events.filter(({ kind }) => isCommandNote(kind));
+    const notes = [...commands.map(shift), ...listCommandNotes(this.run)];
+    this.#events = [...notes, ...this.run.history].sort((a, b) => a.trueUs - b.trueUs);
     this.#endUs = Math.max(later(this.run.from, scenario.span), this.#events.at(-1)?.trueUs ?? 0);
     this.#feed = new MonitorFeed(
       { ...this.run, scenario: { ...scenario, span: this.#endUs as Duration } },
