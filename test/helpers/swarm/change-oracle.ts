@@ -1,7 +1,6 @@
 /** Checks the changes of a `journalRun`, and their sentences, against its history and its timeline. */
 import { expect } from 'vitest';
 import { titleOf } from '../../../shared/monitor/sentences/algorithms.ts';
-import { describeChangeInFull } from '../../../shared/monitor/sentences/changes.ts';
 import { formatSigned, formatTimeSpan } from '../../../shared/monitor/sentences/format.ts';
 import { clockLimitsOf } from '../../../shared/runtime/clock-limits.ts';
 import { plain } from '../sim/stories.ts';
@@ -135,7 +134,7 @@ export function changeRules(run, change) {
     [/^(.+) (?:was paused|were paused|became unreachable)$/, all(enters('paused'))],
     [/^(.+) resumed$/, all(enters('running'))],
     [
-      /^(.+) found a (higher )?leader, (\w+), so no election was needed$/,
+      /^(.+) found a (higher )?leader, (\w+), and so started no election$/,
       (names, higher, name) =>
         idsIn(run, names).every((id) => hasRejoined(id, idsIn(run, name)[0]) && (!higher || id < idsIn(run, name)[0])),
     ],
@@ -159,41 +158,4 @@ export function changeRules(run, change) {
     ],
     [/^The cluster kept its algorithms \(change (\d+)\)$/, (n) => switches().length === 0 && +n === switched.number],
   ];
-}
-
-/** Each change is true, and no start, stop, clock fault, switch or first cut is missing or told twice. */
-export function expectTrueChanges(run) {
-  const { changes } = run.journal;
-  for (const change of changes)
-    for (const sentence of plain(describeChangeInFull(change, run.cast.nameOf)).split('. '))
-      expectTrue(sentence, changeRules(run, change), `the change at ${change.fromUs} of ${run.context}`);
-  const told = changes.flatMap(({ events }) => events);
-  const keysOf = (events) =>
-    events
-      .filter(({ kind }) => ['node.started', 'node.stopped', 'clock.fault'].includes(kind))
-      .map(({ kind, node, trueUs }) => `${trueUs} ${node} ${kind}`)
-      .toSorted();
-  expect(keysOf(told), run.context).toEqual(keysOf(run.history));
-  const switchesIn = (events) =>
-    events
-      .filter(({ kind }) => kind === 'node.switched')
-      .map((e) => `${e.number} ${Object.values(parts).map((part) => e[part])}`);
-  expect(switchesIn(told), run.context).toEqual([...new Set(switchesIn(run.history))]);
-  const commands = run.edits.map((line) => line.split(' ')).filter(([, verb]) => ['partition', 'lose'].includes(verb));
-  const isRecorded = (us) => run.history.some(({ kind, trueUs }) => kind === 'link.shaped' && trueUs === us);
-  // A fault that is healed within the time of one command is not told.
-  const lasts = (us) =>
-    !run.history.some(({ verb, trueUs }) => verb === 'heal' && us <= trueUs && trueUs < us + 300_000);
-  const begun = changes.filter(({ kind }) => kind === 'partitioned' || kind === 'link-fault');
-  const timesUs = commands
-    .map(([time]) => microsecondsOf(time))
-    .filter(isRecorded)
-    .filter(lasts);
-  // Two commands that follow each other closely can look like one.
-  for (const atUs of timesUs)
-    expect(
-      begun.some(({ fromUs }) => fromUs <= atUs && atUs - fromUs < 2e6),
-      `${atUs} in ${run.context}`,
-    ).toBe(true);
-  expect(begun.length, run.context).toBeLessThanOrEqual(commands.length);
 }

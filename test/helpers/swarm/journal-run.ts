@@ -44,6 +44,19 @@ const faultsByKind = {
   elect: ({ victim }) => [[0, `elect ${victim}`]],
 };
 
+/** Commands that leave few events or none. */
+const quietFaults = {
+  slow: ({ victim, seconds, pick }) => [[0, `slow ${victim} ${pick([2, 20])} ${seconds}s`]],
+  wipe: ({ victim, seconds }) => [[0, `wipe ${victim} ${seconds}s`]],
+  delay: ({ victim, seconds }) => [[0, `delay ${victim} constant:300ms ${seconds}s`]],
+  enter: ({ sides }) => sides.flatMap((side) => side.split(',')).map((name) => [0, `enter ${name}`]),
+  heal: () => [[0, 'heal']],
+};
+const allFaults = { ...faultsByKind, ...quietFaults };
+
+/** For `randomJournalRun`: every kind of command, of which half follow another one within a second. */
+export const mixedFaults = { kinds: Object.keys(allFaults), areClose: true };
+
 /** The default cluster, or one with another number of members, or with `real` drifts. */
 export function clusterOf(size = 5, drifts = 'large') {
   const home = drifts === 'large' ? homeScenario : homeScenarios.find(({ name }) => name === 'compose-cluster');
@@ -75,6 +88,7 @@ export function journalRun(
     journal,
     cast: castOf(scenario.nodes),
     edits,
+    endUs: cluster.uptoUs,
     setup: firstSetupOf(experiment.scenario),
     clockSettings: configOf(experiment.scenario, 'member'),
     context,
@@ -84,18 +98,20 @@ export function journalRun(
 /** `kinds` are the faults to draw from, and `instead` fixes algorithms. The last faults begin 8 s before the end. */
 export function randomJournalRun(
   seed,
-  { kinds = Object.keys(faultsByKind), instead = {}, spanS = 24, size = 5, drifts = 'large' } = {},
+  { kinds = Object.keys(faultsByKind), instead = {}, spanS = 24, size = 5, drifts = 'large', areClose = false } = {},
 ) {
   const random = stream(seed, 'journal');
   const pick = (list) => list[Math.floor(random() * list.length)];
   const members = clusterOf(size).nodes.flatMap(({ role, name }) => (role === 'member' ? [name] : []));
-  const timeline = Array.from({ length: pick([1, 2, 3, 4]) }, () => {
-    const atS = 2 + random() * (spanS - 10);
+  let atS: number | undefined;
+  const timeline = Array.from({ length: pick(areClose ? [2, 3, 4, 5] : [1, 2, 3, 4]) }, () => {
+    const follows = areClose && atS !== undefined && pick([true, false]);
+    atS = follows ? atS + random() : 2 + random() * (spanS - 10);
     const shuffled = members.map((name) => [random(), name]).toSorted(([a], [b]) => a - b);
     const cut = 1 + Math.floor(random() * (size - 1));
     const sides = [shuffled.slice(0, cut), shuffled.slice(cut)].map((side) => side.map(([, name]) => name).join());
     const victim = pick([members.at(-1), pick(members)]);
-    const lines = faultsByKind[pick(kinds)]({ pick, victim, sides, seconds: pick([0.3, 1, 2.5, 4, 6]) });
+    const lines = allFaults[pick(kinds)]({ pick, victim, sides, seconds: pick([0.3, 1, 2.5, 4, 6]) });
     return lines.map(([afterS, command]) => [Math.round(1e3 * (atS + afterS)), command]);
   });
   const edits = timeline

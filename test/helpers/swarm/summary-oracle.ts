@@ -86,7 +86,7 @@ export function checkSummary(lines, { scenario, history }, pauses) {
       ],
       [/^(\w+) restarted$/, did((e) => e.kind === 'node.started' && e.incarnation > 1)],
       [
-        /^(\w+) found a (?:higher )?leader, (\w+), so no election was needed$/,
+        /^(\w+) found a (?:higher )?leader, (\w+), and so started no election$/,
         (name, leader) => {
           const next = later.find((e) => e.node === idOf(name) && /^election\.(?:started|elected)/.test(e.kind));
           return next?.leader === idOf(leader);

@@ -70,7 +70,7 @@ it('says that a restarted member held no election, also in History', async () =>
     { at: 8e6, verb: 'restart', node: 'mit' },
   ];
   const { page } = await visit({ timeline }, 15);
-  const rejoin = 'mit found a higher leader, master, so no election was needed';
+  const rejoin = 'mit found a higher leader, master, and so started no election';
   await page.locator('p', { hasText: rejoin }).waitFor();
   await expectOneScreen(page);
   await showView(page, 'History');

@@ -151,7 +151,8 @@ describe('a process command', () => {
     const monitor = createMonitor();
     await operator(monitor, () => Promise.resolve({ ok: true }), sendFails).execute(command('kill', 'kmc'));
     expect(monitor.history.after(0, 10).events).toMatchObject([
-      { kind: 'command.result', node: 1, verb: 'kill', ok: true },
+      { kind: 'command.given', node: 1, verb: 'kill', nodes: [1], number: 1 },
+      { kind: 'command.result', node: 1, verb: 'kill', ok: true, number: 1 },
     ]);
   });
 });

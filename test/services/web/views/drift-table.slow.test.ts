@@ -50,7 +50,7 @@ it.each(['berkeley', 'cristian'])('gives the offsets, the drift and the last lar
 });
 
 it.each([
-  ['mit', '2 found a higher leader, 5, so no election was needed'],
+  ['mit', '2 found a higher leader, 5, and so started no election'],
   ['master', undefined],
 ])('knows after more than a minute how %s came to its leader', (node, sentence) => {
   const timeline = [

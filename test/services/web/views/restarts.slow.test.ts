@@ -15,10 +15,10 @@ describe.each(['bully', 'ring'])('a restart under %s', (election) => {
     expect([4, 6, 9, 13, 19, 25].map((atS) => describeLastRejoin(store.journal, atS * 1e6, nameOf))).toEqual([
       undefined,
       undefined,
-      'mit found a higher leader, master, so no election was needed',
+      'mit found a higher leader, master, and so started no election',
       undefined,
       undefined,
-      'kmc and mit found a higher leader, master, so no election was needed',
+      'kmc and mit found a higher leader, master, and so started no election',
     ]);
   });
 });

@@ -60,7 +60,11 @@ it('has a crash once, whether the node or the console records it, or both', () =
     [20, 1, 'node.started', { incarnation: 2 }],
     [20, 1, 'node.heard', { incarnation: 2 }],
   ];
-  expect(changesOf([...start, ...lines, ...restart]).slice(1)).toEqual(['5 crashed 1,2', '20 restarted 1']);
+  expect(changesOf([...start, ...lines, ...restart]).slice(1)).toEqual([
+    '5 crashed 1',
+    '6 crashed 2',
+    '20 restarted 1',
+  ]);
 });
 
 it('keeps a node that was cut off unreachable until the console hears it, although it recorded events', () => {
@@ -199,7 +203,7 @@ it('says that a restart needed no election, unless a node has started one', () =
   ];
   const accept = [9, 1, 'election.elected', { incarnation: 2, leader: 3, term: { number: 1, node: 3 } }];
   expect(sentencesOf([...restart, accept]).at(-1)).toBe(
-    '8 a restarted. a found a higher leader, c, so no election was needed',
+    '8 a restarted. a found a higher leader, c, and so started no election',
   );
   expect(sentencesOf([...restart, [8.5, 2, 'election.started'], accept]).at(-1)).toBe('8 a restarted');
 });

@@ -24,13 +24,16 @@ describe('the journal of a run', () => {
     [['3s pause 1 --for 2s'], ['3 paused', '5 resumed']],
     [
       ['3s pause 1 --for 2s', '4s pause 1 --for 3s'],
-      ['3 paused', '7 resumed'],
+      ['3 paused', '4 command', '7 resumed'],
     ],
     [
       ['3s pause 1', '6s kill 1'],
       ['3 paused', '6 crashed'],
     ],
-    [['3s kill 1', '6s pause 1'], ['3 crashed']],
+    [
+      ['3s kill 1', '6s pause 1'],
+      ['3 crashed', '6 command'],
+    ],
   ])('takes the pauses of %j from the timeline', (timeline, changes) => {
     const [, ...afterStart] = journalOf(...timeline).changes;
     expect(afterStart.map(({ fromUs, kind }) => `${fromUs / 1e6} ${kind}`)).toEqual(changes);

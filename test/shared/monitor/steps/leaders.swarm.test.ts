@@ -1,6 +1,6 @@
 /** Every arrow and every sentence of the elections, partitions, switches and changes agrees with the history. */
 import { expect, it } from 'vitest';
-import { expectTrueChanges } from '../../../helpers/swarm/change-oracle.ts';
+import { expectTrueChanges } from '../../../helpers/swarm/change-facts.ts';
 import { journalRun, randomJournalRun } from '../../../helpers/swarm/journal-run.ts';
 import { expectTrueTelling, isLeaderEpisode } from '../../../helpers/swarm/leader-oracle.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';

@@ -1,0 +1,159 @@
+/** Checks the changes and the partitions of a `journalRun` against its history and its timeline. It reads no sentence. */
+import { expect } from 'vitest';
+import { microsecondsOf, trueStateAt } from './journal-run.ts';
+
+/** A console notices a pause, and its end, with its next snapshot. */
+const snapshotUs = 110_000;
+
+const commandsOf = ({ edits, endUs }) =>
+  edits
+    .map((line) => line.split(' '))
+    .map(([time, verb, ...args]) => ({ atUs: microsecondsOf(time), verb, args }))
+    .filter(({ atUs }) => atUs <= endUs);
+const idOf = ({ cast }, name) => cast.nodes.find((node) => node.name === name)?.id;
+const keyOf = ({ kind, node, trueUs }) => `${trueUs} ${node} ${kind}`;
+const keysOf = (events, kinds) =>
+  events
+    .filter(({ kind }) => kinds.includes(kind))
+    .map(keyOf)
+    .toSorted();
+
+/** The links that the timeline has cut at `atUs`. Each is `from to`. */
+function cutLinksAt(run, atUs) {
+  const given = commandsOf(run).filter((one) => one.atUs <= atUs);
+  const partitions = given.slice(given.findLastIndex(({ verb }) => verb === 'heal') + 1);
+  const links = partitions
+    .filter(({ verb }) => verb === 'partition')
+    .flatMap(({ args: [text] }) => {
+      const sides = text.split(/[/:]/).map((side) => side.split(',').map((name) => idOf(run, name)));
+      const senders = text.includes(':') ? sides.slice(0, 1) : sides;
+      const others = (side) => sides.filter((other) => other !== side).flat();
+      return senders.flatMap((side) => side.flatMap((from) => others(side).map((to) => `${from} ${to}`)));
+    });
+  return [...new Set(links)].toSorted();
+}
+const linksIn = (cuts) => [...new Set(cuts.flatMap(({ from, to }) => to.map((one) => `${from} ${one}`)))].toSorted();
+
+/** Whether a change of this kind is true of one of its events. */
+const checks = {
+  started: (_, e) => e.kind === 'node.started' && e.incarnation === 1,
+  restarted: (_, e) => e.kind === 'node.started' && e.incarnation > 1,
+  crashed: (_, e) => e.kind === 'node.stopped' && e.how === 'crashed',
+  stopped: (_, e) => e.kind === 'node.stopped' && e.how === 'left',
+  'clock-fault': (_, e) => e.kind === 'clock.fault' || e.kind === 'node.lies',
+  switched: (_, e) => e.kind === 'node.switched',
+  stalled: (_, e) => e.kind === 'heartbeat.stalled',
+  paused: (run, e, fromUs) => enters(run, e.node, 'paused', fromUs),
+  unreachable: (run, e, fromUs) => enters(run, e.node, 'paused', fromUs),
+  resumed: (run, e, fromUs) => enters(run, e.node, 'running', fromUs),
+};
+const enters = ({ states }, node, state, atUs) =>
+  states.some((one) => one.node === node && one.state === state && Math.abs(one.atUs - atUs) <= snapshotUs);
+const notedKinds = ['paused', 'unreachable', 'resumed'];
+
+function expectTrueChange(run, change) {
+  const { kind, fromUs, nodes, events, commands = [], ended = [], rejoins = [] } = change;
+  const context = `the change ${kind} at ${fromUs} of ${run.context}`;
+  if (kind in checks) {
+    expect([...new Set(events.map(({ node }) => node))], context).toEqual(nodes);
+    for (const event of events) {
+      expect(checks[kind](run, event, fromUs), context).toBe(true);
+      if (!notedKinds.includes(kind) && kind !== 'stalled') expect(event.trueUs, context).toBe(fromUs);
+    }
+  } else if (kind === 'healed') {
+    const heals = commandsOf(run).filter(({ verb }) => verb === 'heal');
+    const endOf = ({ trueUs, lasts }) =>
+      Math.min(trueUs + (lasts ?? Infinity), ...heals.flatMap(({ atUs }) => (atUs >= trueUs ? atUs : [])));
+    expect([...new Set(ended.map(endOf))], context).toEqual([fromUs]);
+  } else if (kind === 'command') expect(commands[0].trueUs + commands[0].afterUs, context).toBe(fromUs);
+  else {
+    // Every node that ran has recorded the same fault.
+    const fieldsOf = ({ node, verb, to, how, lasts }) => ({ node, verb, to, how, lasts });
+    const recorded = run.history.filter((e) => e.kind === 'link.shaped' && e.trueUs === fromUs).map(fieldsOf);
+    const running = events.filter(({ node }) => trueStateAt(run, node, fromUs - 1) !== 'down');
+    expect(recorded, context).toEqual(expect.arrayContaining(running.map(fieldsOf)));
+  }
+  for (const { node, leader, atUs } of rejoins) {
+    const since = run.history.filter(({ trueUs }) => fromUs <= trueUs && trueUs <= atUs);
+    expect(
+      since.find((e) => e.node === node && e.kind === 'election.elected'),
+      context,
+    ).toMatchObject({ leader, trueUs: atUs });
+    expect(
+      since.filter((e) => e.kind === 'election.started' && e.node === node),
+      context,
+    ).toEqual([]);
+  }
+}
+
+/** Each change is true. Each command is listed at its own time, and no start, stop, clock fault or switch is missing or told twice. */
+export function expectTrueChanges(run) {
+  const { changes } = run.journal;
+  for (const change of changes) expectTrueChange(run, change);
+  const told = changes.flatMap(({ events }) => events);
+  const kinds = ['node.started', 'node.stopped', 'clock.fault'];
+  expect(keysOf(told, kinds), run.context).toEqual(keysOf(run.history, kinds));
+  const switchesIn = (events) =>
+    events
+      .filter(({ kind }) => kind === 'node.switched')
+      .map((e) => [e.number, e.election, e.mode, e.clock, e.discipline, e.mutex].join());
+  expect(switchesIn(told), run.context).toEqual([...new Set(switchesIn(run.history))]);
+
+  const listed = changes.flatMap(({ commands = [], fromUs }) => commands.map((command) => ({ command, fromUs })));
+  const nodesOf = ({ verb, args }) => (['partition', 'lose', 'delay'].includes(verb) ? [] : (idOf(run, args[0]) ?? []));
+  expect(
+    [...new Set(listed.map(({ command }) => command))]
+      .map(({ trueUs, afterUs, verb, nodes }) => `${trueUs + afterUs} ${verb} ${nodes}`)
+      .toSorted(),
+    run.context,
+  ).toEqual(
+    commandsOf(run)
+      .map((one) => `${one.atUs} ${one.verb} ${nodesOf(one)}`)
+      .toSorted(),
+  );
+  // A paused leader makes a switch when it runs again.
+  for (const { command, fromUs } of listed.filter((one) => one.command.verb !== 'switch'))
+    expect(fromUs - command.trueUs - command.afterUs, `${command.verb} in ${run.context}`).toBeLessThanOrEqual(
+      command.verb === 'resume' ? snapshotUs : 0,
+    );
+}
+
+/** The members that run at `atUs`, and that lead by their own last event. */
+function leadersAt(run, atUs) {
+  const ends = ['election.elected', 'election.stepped-down', 'node.started'];
+  return run.cast.nodes
+    .filter(({ id }) => trueStateAt(run, id, atUs) === 'running')
+    .filter(
+      ({ id }) =>
+        run.history.findLast((e) => e.node === id && e.trueUs <= atUs && ends.includes(e.kind))?.leader === id,
+    )
+    .map(({ id }) => id);
+}
+
+export function expectTruePartition(run, partition) {
+  const { fromUs, toUs, healedUs, cuts, rivals, isOver } = partition;
+  const context = `the partition at ${fromUs} of ${run.context}`;
+  expect(linksIn(cuts), context).toEqual(cutLinksAt(run, fromUs));
+  const commands = commandsOf(run);
+  const next = commands.find(({ atUs, verb }) => atUs > fromUs && (verb === 'heal' || verb === 'partition'));
+  expect(healedUs, context).toBe(next?.verb === 'heal' ? next.atUs : null);
+  // No step of it follows the next fault.
+  const faults = run.history.filter(({ kind, trueUs }) => kind === 'node.stopped' && trueUs > (healedUs ?? Infinity));
+  expect(toUs, context).toBeLessThanOrEqual(faults[0]?.trueUs ?? Infinity);
+
+  const inEpisode = (us) => fromUs <= us && us <= toUs;
+  const steps = run.history.filter(({ kind }) => kind === 'election.elected' || kind === 'election.stepped-down');
+  const timesUs = [...new Set([fromUs, ...steps.map(({ trueUs }) => trueUs), ...run.states.map(({ atUs }) => atUs)])]
+    .filter(inEpisode)
+    .toSorted((a, b) => a - b);
+  const shared = timesUs
+    .map((us, i) => ({ nodes: leadersAt(run, us), us: (timesUs[i + 1] ?? Infinity) - us }))
+    .filter(({ nodes }) => nodes.length > 1);
+  // The times of pauses are known only to a snapshot.
+  if (run.states.some(({ state }) => state === 'paused')) return;
+  expect(rivals?.nodes ?? [], context).toEqual(
+    [...new Set(shared.flatMap(({ nodes }) => nodes))].toSorted((a, b) => a - b),
+  );
+  if (rivals !== null) expect(rivals.forUs ?? Infinity, context).toBe(shared.reduce((sum, { us }) => sum + us, 0));
+  if (healedUs !== null && !isOver) expect(commands.at(-1).atUs, context).toBeGreaterThanOrEqual(healedUs);
+}
