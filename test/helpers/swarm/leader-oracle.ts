@@ -280,18 +280,20 @@ function electionRules(run, election) {
   ];
 }
 
-function partitionRules(run, { fromUs, toUs }, text) {
+function partitionRules(run, { fromUs, toUs, rivals }, text) {
   const next = run.journal.episodes.find((one) => one.kind === 'partition' && one.fromUs > fromUs)?.fromUs ?? Infinity;
   const healedUs = healAfter(run, fromUs) <= next ? healAfter(run, fromUs) : undefined;
   const lastUs = healedUs === undefined ? toUs : healedUs - 1;
   return [
-    [/^(?:The partition|it) ended after (.+)$/, (time) => time === spanOf(healedUs - fromUs)],
+    [/^[Tt]he partition ended after (.+)$/, (time) => time === spanOf(healedUs - fromUs)],
+    // `expectTruePartition` checks these facts.
     [
-      /^(.+) led at the same time$/,
-      (names) => aroundPauses(run, lastUs).some((us) => areSame(idsIn(run, names), trueLeadersAt(run, us))),
+      /^(.+) led at the same time(?: for (.+))?$/,
+      (names, time) =>
+        areSame(idsIn(run, names), rivals.nodes) && time === (rivals.forUs === null ? undefined : spanOf(rivals.forUs)),
     ],
     ...leaderRules(run, 'At that moment', (text.startsWith('The partition ended') ? healedUs : fromUs) - 1),
-    ...leaderRules(run, 'With the links still cut', lastUs),
+    ...leaderRules(run, healedUs === undefined ? 'With the links still cut' : 'At the end of the partition', lastUs),
     ...leaderRules(run, 'After that', toUs),
     ...cutRules(run, fromUs),
   ];

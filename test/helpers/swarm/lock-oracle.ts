@@ -255,10 +255,12 @@ export function createLockOracle(run) {
     ],
     [
       /^(\d+) nodes competed for the lock$/,
-      ({ fromUs }, count) =>
-        expect(competitorsAt(fromUs).filter(({ node }) => trueStateAt(run, node, fromUs) === 'running')).toHaveLength(
-          Number(count),
-        ),
+      ({ fromUs, own }, count) => {
+        const joined = own.filter(({ requestUs }) => requestUs > fromUs).map(({ node }) => node);
+        const first = competitorsAt(fromUs).map(({ node }) => node);
+        expect(own.map(({ node }) => node).toSorted()).toEqual([...first, ...joined].toSorted());
+        expect(own).toHaveLength(Number(count));
+      },
     ],
     [
       /^the entry order was (.+)$/,

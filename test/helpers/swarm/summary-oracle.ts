@@ -134,7 +134,10 @@ export function checkSummary(lines, { scenario, history }, pauses) {
         (sent, delivered) =>
           Number(sent) <= countOf('message.sent') && Number(delivered) <= countOf('message.received'),
       ],
-      [/^(.*) (?:still led(?: across the partition)?|led at the same time)$/, (names) => idsOf(names).every(hasLed)],
+      [
+        /^(.*) (?:still led(?: across the partition)?|led at the same time(?: for .+)?)$/,
+        (names) => idsOf(names).every(hasLed),
+      ],
       [/^the network was partitioned$/, () => scenario.timeline.some(({ verb }) => verb === 'partition')],
       [
         /^The network was partitioned: (.*) (?:was|were) cut off from (.*)$/,
@@ -152,7 +155,7 @@ export function checkSummary(lines, { scenario, history }, pauses) {
         },
       ],
       [
-        /^it ended after (.*)$/,
+        /^the partition ended after (.*)$/,
         (span) =>
           scenario.timeline.some(
             ({ at, verb, lasts = 0 }) => /heal|partition/.test(verb) && isAbout(span, at + lasts - atUs),

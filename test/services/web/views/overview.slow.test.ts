@@ -284,7 +284,8 @@ describe('the last election', () => {
 describe('the leader', () => {
   it.each([
     [[], 'The cluster started'],
-    [['6s kill master', '6.5s kill sols'], 'master and sols crashed'],
+    [['6s kill master', '6s kill sols'], 'master and sols crashed'],
+    [['6s kill master', '6.5s kill sols'], 'sols crashed'],
     [['6s kill master', '7.8s kill sols'], 'sols crashed'],
     [['6s pause master 20s'], 'master was paused'],
     [['14s pause master 2s'], 'master resumed'],

@@ -1,6 +1,6 @@
 /** Every arrow and every sentence of the elections, partitions, switches and changes agrees with the history. */
 import { expect, it } from 'vitest';
-import { expectTrueChanges } from '../../../helpers/swarm/change-facts.ts';
+import { expectTrueChanges, expectTruePartition } from '../../../helpers/swarm/change-facts.ts';
 import { journalRun, randomJournalRun } from '../../../helpers/swarm/journal-run.ts';
 import { expectTrueTelling, isLeaderEpisode } from '../../../helpers/swarm/leader-oracle.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
@@ -9,6 +9,7 @@ import { swarm } from '../../../helpers/swarm/swarm.ts';
 function check(run) {
   expectTrueChanges(run);
   const episodes = run.journal.episodes.filter(isLeaderEpisode);
+  for (const episode of episodes) if (episode.kind === 'partition') expectTruePartition(run, episode);
   const elections = episodes.filter(({ kind }) => kind === 'election');
   const starts = run.history.filter(({ kind }) => kind === 'election.started');
   expect(
@@ -37,7 +38,7 @@ it('tells both leaders of a partition, and its end', () => {
   expect(sentences).toEqual(
     expect.arrayContaining([
       expect.stringMatching(/^tapmi won in .*; master still led across the partition$/),
-      'With the links still cut, tapmi and master lead at the same time',
+      'At the end of the partition, tapmi and master lead at the same time',
       'The messages to sols and master are blocked by the partition',
       'After that, master is the only leader',
     ]),
