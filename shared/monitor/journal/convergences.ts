@@ -333,7 +333,7 @@ export class ConvergenceCutter implements Cutter {
     const cause = journal.changes.find(({ id }) => id === episode.cause?.id) ?? episode.cause;
     const fromUs = Math.min(episode.fromUs, ...episode.starts.map((start) => start.atUs));
     const toUs = togetherUs ?? samples.at(-1)?.atUs ?? atUs;
-    const setup = (episode.togetherUs === null ? null : episode.setup) ?? this.#past.setup;
+    const setup = episode.setup ?? this.#past.setup;
     this.#publish({ ...episode, fromUs, toUs, isOver, cause, setup, limits, togetherUs, rounds, samples });
   }
 
