@@ -5,15 +5,15 @@
  */
 
 import type { NodeState } from '../../shared/core/node-state.ts';
-import { termNumberOf } from '../../shared/core/protocol.ts';
 import { describeDuration } from '../../shared/core/text/duration.ts';
-import { pluralise } from '../../shared/core/text/plural.ts';
 import type { Duration } from '../../shared/core/time.ts';
 import { describeSplitBrain } from '../../shared/monitor/frames/leaders.ts';
 import type { ElectionView, SetupView, StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { absentNodesOf } from '../../shared/monitor/frames/waits.ts';
+import { titleOf } from '../../shared/monitor/sentences/algorithms.ts';
 import { describeCircumstances } from '../../shared/monitor/sentences/caveats.ts';
 import { partNames } from '../../shared/monitor/sentences/changes.ts';
+import { describeLastResult } from '../../shared/monitor/sentences/election.ts';
 import { judgeClocks, keyOfObstacle } from '../../shared/runtime/clock-agreement.ts';
 import type { Choice } from '../../shared/runtime/node/setup.ts';
 import { formatChoice } from '../../shared/runtime/node/switch-arguments.ts';
@@ -99,6 +99,17 @@ export function progressLogger(
     rulesWithBug = bugs.map(({ rule }) => rule);
   }
 
+  function logElection({ elections: { last } }: StateView): void {
+    if (last === null) return;
+    const { algorithm, leader, term, durationUs, sent, delivered } = last;
+    const fields = { algorithm, leader, term, durationUs, sent, delivered };
+    // A candidate that was paused can win an election that had seemed to be over.
+    const isNew = last.beganUs !== logged?.beganUs || leader !== logged.leader;
+    const subject = isNew ? `election (${titleOf(algorithm)})` : 'the same election, after a late message';
+    if (isNew || delivered !== logged?.delivered) log.info(fields, `${subject}: ${describeLastResult(last)}`);
+    logged = last;
+  }
+
   /** Clocks that become stuck or free, or agree again, are logged at once. Others are logged with each status. */
   function logClocks(state: StateView, hasStatusLine: boolean): void {
     const agreement = judgeClocks(state);
@@ -119,14 +130,7 @@ export function progressLogger(
     logKilledNodes(state);
     logSwitch(state);
     logBugs(state);
-
-    const election = state.elections.last;
-    // A candidate that was paused can win an election that had seemed to be over.
-    if (election !== null && (election.beganUs !== logged?.beganUs || election.leader !== logged.leader)) {
-      logElection(log, election);
-    } else if (election !== null && election.delivered !== logged?.delivered)
-      log.info(`a message of that election arrived late, so ${election.delivered} were delivered`);
-    logged = election ?? logged;
+    logElection(state);
 
     // The first status is logged as soon as every member has reported, to show the spread before the first correction.
     const isComplete = state.nodes.every(({ role, clock }) => role !== 'member' || clock.errorUs !== null);
@@ -165,19 +169,4 @@ function logStatus(log: Logger, { leader, spreadUs, nodes, mutex }: StateView): 
     ...(neededByLock.length === 0 ? [] : [`the lock is waiting for ${neededByLock.join(', ')}`]),
   ];
   log.info({ leader, spreadUs, down }, parts.join('; '));
-}
-
-function logElection(log: Logger, { algorithm, leader, term, durationUs, messages, delivered }: ElectionView): void {
-  const sent = Object.values(messages).reduce((sum, { attempted }) => sum + attempted, 0);
-  const outcome =
-    leader === null
-      ? `the ${algorithm} election had no winner`
-      : `${leader} won the ${algorithm} election (term ${termNumberOf(term)})`;
-  log.info(
-    { algorithm, leader, term, durationUs, sent },
-    `${outcome}; it took ${describeDuration(durationUs)} and ${pluralise(sent, 'message')}`,
-  );
-  // The views and the formulas count the delivered messages.
-  if (delivered !== sent)
-    log.info({ delivered }, `${delivered} of these messages ${delivered === 1 ? 'was' : 'were'} delivered`);
 }

@@ -40,6 +40,7 @@ export function toElectionView(
     beganUs: election.began,
     durationUs: election.lasted,
     messages: Object.fromEntries(messages),
+    sent: election.sent,
     delivered: election.delivered,
     late: election.late.length,
     ...(election.isPartial && { isPartial: true }),

@@ -3,14 +3,15 @@
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { termNumberOf } from '../../../shared/core/protocol.ts';
 import { describeAge, describeBound, describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
-import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
+import { pluralise } from '../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import type { Duration } from '../../../shared/core/time.ts';
 import { parseDuration } from '../../../shared/core/time.ts';
-import { describeSplitBrain, describeWinners, findRivals, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
+import { describeSplitBrain, findRivals, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { explainWaits } from '../../../shared/monitor/frames/waits.ts';
 import { caveatsOf, describeCheckDelay, summarisedVerdictsOf } from '../../../shared/monitor/sentences/caveats.ts';
+import { describeLastElection } from '../../../shared/monitor/sentences/election.ts';
 import { judgeClocks } from '../../../shared/runtime/clock-agreement.ts';
 import { describeInFull, stoppedTitle } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
@@ -229,17 +230,7 @@ function describeRecent(state: StateView): readonly string[] {
     atUs: fault.sinceUs,
     text: formatFault({ ...fault, args: fault.args.map(describeArgument) }),
   }));
-  if (last !== null && !next) {
-    const result = describeWinners(last.winners);
-    const starters = last.initiators.length > 3 ? `${last.initiators.length} nodes` : formatAll(last.initiators);
-    const text = `${result} the election${starters && ` that ${starters} started`}`;
-    events.push({
-      atUs: last.beganUs + last.durationUs,
-      text: last.isPartial
-        ? 'an election, of which only a part was recorded'
-        : `${text} (${pluralise(last.delivered, 'message')} delivered)`,
-    });
-  }
+  if (last !== null && !next) events.push({ atUs: last.beganUs + last.durationUs, text: describeLastElection(last) });
   return [
     ...(shown.length < faults.length ? [`${faults.length - shown.length} older faults are still active`] : []),
     ...events
@@ -253,8 +244,7 @@ function describeRecent(state: StateView): readonly string[] {
 function electionLine({ elections: { last } }: StateView, paint: Paint): readonly string[] {
   if (last === null) return [];
   const { verdict, detail } = last.verdict;
-  const summary = `started by ${last.initiators.join(', ')}, ${last.leader ?? 'no node'} leads (term ${termNumberOf(last.term) ?? '-'})`;
-  return [`  last election: ${summary}, ${paint(styleOfVerdict[verdict], verdict)}: ${detail}`];
+  return [`  last election: ${describeLastElection(last)}; ${paint(styleOfVerdict[verdict], verdict)}: ${detail}`];
 }
 
 function criticalSectionLine({ nodes, mutex, ledger }: StateView, withCounts = false): readonly string[] {

@@ -5,6 +5,7 @@
 
 import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { describeRule, findAlgorithm, purposeOf, titleOf } from '../../../shared/monitor/sentences/algorithms.ts';
+import { sumMessages } from '../../../shared/monitor/sentences/election.ts';
 import { formatTermNumber, formatTimeSpan } from '../../../shared/monitor/sentences/format.ts';
 import { arrowsOf } from '../../../shared/monitor/steps/arrows.ts';
 import {
@@ -18,7 +19,6 @@ import {
   type Picture,
   withoutNames,
 } from '../../../shared/monitor/steps/pictures.ts';
-import { sumMessages } from '../../../shared/monitor/steps/story.ts';
 import type { Bar } from '../../../shared/simulation/diagram/types.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { electCommand, partitionCommand, pauseCommand, switchCommand } from '../data/control/commands.ts';

@@ -24,8 +24,6 @@ function withHigherTerm(a: NodeView | undefined, b: NodeView): NodeView {
   return a !== undefined && termA !== undefined && (termB === undefined || compareTerms(termA, termB) > 0) ? a : b;
 }
 
-export const describeWinners = (names: readonly string[]): string => `${formatAll(names) || 'no node'} won`;
-
 /**
  * Describes a split brain, such as `2 leaders: mit (term 2), master (term 1)`. Returns `undefined` if at most one node
  * leads.

@@ -158,7 +158,8 @@ export interface ElectionView {
       MessageCount & { readonly expected: { readonly attempted: LimitsView; readonly delivered: LimitsView } }
     >
   >;
-  /** The total over all message kinds. */
+  /** The totals over all message kinds. */
+  readonly sent: number;
   readonly delivered: number;
   readonly expected: LimitsView;
   /** The messages of an earlier election that arrived during this one. No other count includes them. */

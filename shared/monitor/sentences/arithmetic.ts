@@ -17,8 +17,6 @@ function calculate(name: string, terms: readonly number[]): number {
 /** A sum needs one unit, but the user has given a large jump in minutes. */
 export const noteMinutes = (us: number): string => (Math.abs(us) < 120e6 ? '' : ` (${describeDuration(us)})`);
 
-export type Formatter = ReturnType<typeof formatterFor>;
-
 /** Formats microseconds in `unit`, rounded to `unitUs`. */
 export function formatterFor(unitUs: number, unit: 'ms' | 's' = 'ms') {
   /** A half is rounded away from zero, as by a calculator. */
@@ -43,3 +41,10 @@ export function formatterFor(unitUs: number, unit: 'ms' | 's' = 'ms') {
   }
   return { unit, round, number, operand, ms, signed, roundAverage, average };
 }
+
+/** The unit of a correction that is not large. */
+export const fineUnitUs = 10;
+
+/** The largest unit is written in seconds. */
+export const formatterOfRound = (unitUs: number): ReturnType<typeof formatterFor> =>
+  formatterFor(unitUs, unitUs > 1_000 ? 's' : 'ms');

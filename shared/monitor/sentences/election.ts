@@ -1,80 +1,135 @@
-/** Words the cause and the outcome of an election. */
+/** The cause, the steps on a ring, the cost and the result of an election. */
 
+import { termNumberOf } from '../../core/protocol.ts';
+import type { Reason } from '../../core/reasons.ts';
+import { describeDuration } from '../../core/text/duration.ts';
 import type { NameOf } from '../../core/text/names.ts';
-import { formatAll, pluralise } from '../../core/text/plural.ts';
+import { formatAll } from '../../core/text/plural.ts';
 import { describeReason } from '../../runtime/sentences/reasons.ts';
-import { describeWinners } from '../frames/leaders.ts';
-import type { Election } from '../journal/episodes.ts';
-import { isCutOff } from '../journal/sides.ts';
-import { isRunning, rivalsOf } from '../steps/election/diagram.ts';
-import { titleOf } from './algorithms.ts';
+import type { ElectionView } from '../frames/live-frames.ts';
+import type { Change, Cut } from '../journal/episodes.ts';
 import { describeChangeInFull, describeCuts } from './changes.ts';
 import { formatCount, formatTimeSpan } from './format.ts';
-import { describeLeaders } from './partition.ts';
+import type { Ids, Wordings } from './wordings.ts';
 
-/** The other nodes that led at its end, or else the partition. */
-function describeRivals(election: Election, nameOf: NameOf): readonly string[] {
-  const { partition, winners, starts } = election;
-  const rivals = rivalsOf(election).map(({ node }) => node);
-  if (rivals.length === 0) return partition ? ['the network was partitioned'] : [];
-  const isApart = rivals.every((rival) =>
-    isCutOff(partition?.cuts ?? [], rival, Number(winners[0] ?? starts[0]?.node)),
-  );
-  return [`${formatAll(rivals.map(nameOf))} still led${isApart ? ' across the partition' : ''}`];
+/** The journal has the id of each node, and a state has its name. */
+interface ElectionResult<Node = number> {
+  readonly winners: readonly Node[];
+  /** The winners' terms. A heading leaves them out. */
+  readonly terms: readonly (number | string)[];
+  /** The time until the last node accepted a winner, if it is told. */
+  readonly durationUs: number | null;
+  readonly sent: number;
+  /** The formulas count these. */
+  readonly delivered: number;
+  readonly isPartial: boolean;
+  /** The other members that still led when it was decided. */
+  readonly rivals: readonly Node[];
+  /** Whether it was held in a partition, and if it has rivals, whether they were all on another side. */
+  readonly isPartitioned: boolean;
 }
 
-/** `sols won in 120 ms; 20 messages sent, 15 delivered`. Formulas count the delivered ones. */
-export function describeOutcome(election: Election, nameOf: NameOf): string {
-  const { fromUs, durationUs, winners, starts, messageCount, delivered, isPartial } = election;
-  const waitedUs = Math.max(0, ...starts.map(({ suspicion }) => fromUs - (suspicion?.atUs ?? fromUs)));
-  // An election's duration leaves out the wait before its start, which the diagram shows.
-  const duration = winners.length > 0 && durationUs > waitedUs ? ` in ${formatTimeSpan(durationUs)}` : '';
-  const count = `${formatCount(messageCount)} ${messageCount === 1 ? 'message' : 'messages'}`;
-  const cost = delivered === messageCount ? `${count} delivered` : `${count} sent, ${formatCount(delivered)} delivered`;
-  const result = `${describeWinners(winners.map(nameOf))}${isPartial ? '; only partly recorded' : `${duration}; ${cost}`}`;
-  return [result, ...describeRivals(election, nameOf)].join('; ');
+interface Hop {
+  readonly from: number;
+  readonly to: number;
+  readonly name: string;
+  readonly list: Ids;
+  readonly hasGrown: boolean;
+  /** `state` is that of a node that does not run. */
+  readonly skipped: readonly { readonly node: number; readonly state: string | undefined }[];
 }
 
-/** The change and the partition that came before it. */
-export function describeCause({ cause, partition, fromUs }: Election, nameOf: NameOf): readonly string[] {
-  const isCut = partition !== null && partition.fromUs <= fromUs;
-  return [
-    ...(isCut ? [`${describeCuts(partition.cuts, nameOf)}.`] : []),
-    ...(cause === null || (isCut && cause.kind === 'partitioned') ? [] : [`${describeChangeInFull(cause, nameOf)}.`]),
-  ];
+const maxNamedInitiators = 3;
+
+/** `sols won term 2 in 120 ms; 20 messages sent, 15 delivered` */
+function describeResult<Node>(
+  { winners, terms, durationUs, sent, delivered, isPartial, rivals, isPartitioned }: ElectionResult<Node>,
+  nameOf: (node: Node) => string,
+  formatSpan: (us: number) => string,
+): string {
+  const term = terms.length === 0 ? '' : ` ${terms.length === 1 ? 'term' : 'terms'} ${formatAll(terms)}`;
+  const time = isPartial || !durationUs ? '' : ` in ${formatSpan(durationUs)}`;
+  const clauses = [winners.length === 0 ? 'no node won' : `${formatAll(winners.map(nameOf))} won${term}${time}`];
+  const messages = `${formatCount(sent)} ${sent === 1 ? 'message' : 'messages'}`;
+  if (isPartial) clauses.push('only partly recorded');
+  else if (delivered === sent) clauses.push(`${messages} delivered`);
+  else clauses.push(`${messages} sent, ${formatCount(delivered)} delivered`);
+  const others = formatAll(rivals.map(nameOf));
+  if (rivals.length > 0)
+    clauses.push(isPartitioned ? `${others} still led across the partition` : `${others} still led`);
+  else if (isPartitioned) clauses.push('the network was partitioned');
+  return clauses.join('; ');
 }
 
-/** What became of its partition, as far as that is known at `atUs`. */
-export function describeHeal({ partition, fromUs }: Election, atUs: number, nameOf: NameOf): readonly string[] {
-  const { healedUs = null, aftermath = null } = partition ?? {};
-  if (healedUs === null || healedUs > atUs) return [];
-  return [
-    `The partition ended ${formatTimeSpan(healedUs - fromUs)} after this election began.`,
-    ...(aftermath === null || aftermath.atUs > atUs
-      ? []
-      : [`After that, ${describeLeaders(aftermath.leaders, nameOf)}.`]),
-  ];
+/** The result of a state's last election, for a log or a terminal. A state has the term of only one winner. */
+export function describeLastResult(election: ElectionView): string {
+  const { winners, term, durationUs, sent, delivered } = election;
+  const isPartial = election.isPartial === true;
+  const terms = winners.length === 1 ? [termNumberOf(term) ?? '-'] : [];
+  const result = { winners, terms, durationUs, sent, delivered, isPartial, rivals: [], isPartitioned: false };
+  return describeResult(result, (name) => name, describeDuration);
 }
 
-/** The caption of the whole election. Its numbers are those of the console's log. */
-export function describeInFull(election: Election, nameOf: NameOf): string {
-  const { starts, winners, terms, durationUs, messageCount, delivered, algorithm, isPartial } = election;
-  const start = starts
-    .slice(0, 1)
-    .map(({ node, reason }) => `${nameOf(node)} started the election: ${describeReason(reason, nameOf)}.`);
-  const name = algorithm === 'program' ? 'the election' : `the ${titleOf(algorithm)} election`;
-  const term = terms.length === 0 ? '' : ` (${terms.length === 1 ? 'term' : 'terms'} ${formatAll(terms.map(String))})`;
-  const cost = `it took ${formatTimeSpan(durationUs)} and ${pluralise(messageCount, 'message')}`;
-  const arrived =
-    delivered === messageCount ? [] : [`${delivered} of these ${delivered === 1 ? 'was' : 'were'} delivered`];
-  const result = [`${describeWinners(winners.map(nameOf))} ${name}${term}`, cost, ...arrived].join('; ');
-  const rivals = rivalsOf(election).length === 0 ? [] : describeRivals(election, nameOf);
-  return [
-    ...describeCause(election, nameOf),
-    ...start,
-    isRunning(election, Number.POSITIVE_INFINITY) ? 'It has not ended yet.' : `In the end, ${result}.`,
-    ...rivals.map((text) => `${text}.`),
-    ...(isPartial ? ['Only part of this election was recorded.'] : []),
-    ...describeHeal(election, Number.POSITIVE_INFINITY, nameOf),
-  ].join(' ');
+/** `kmc started an election: sols won term 2 in 120 ms; 20 messages delivered` */
+export function describeLastElection(election: ElectionView): string {
+  const { initiators } = election;
+  const who = initiators.length > maxNamedInitiators ? `${initiators.length} nodes` : formatAll(initiators);
+  return `${who || 'a node'} started an election: ${describeLastResult(election)}`;
 }
+
+export function describeLeaders(ids: readonly number[], nameOf: NameOf): string {
+  if (ids.length > 1) return `${formatAll(ids.map(nameOf))} lead at the same time`;
+  return ids[0] === undefined ? 'there is no leader' : `${nameOf(ids[0])} is the only leader`;
+}
+
+/** `10 ELECTION + 4 OK = 14 messages`, or `4 COORDINATOR messages`. `names` has one name for each message. */
+export function sumMessages(names: readonly string[]): string {
+  const counts = [...new Set(names)].map((name) => `${names.filter((other) => other === name).length} ${name}`);
+  const noun = names.length === 1 ? 'message' : 'messages';
+  return counts.length > 1 ? `${counts.join(' + ')} = ${names.length} ${noun}` : `${counts[0] ?? 0} ${noun}`;
+}
+
+const sumLabels = { all: '', sent: 'sent: ', delivered: 'delivered: ', list: 'this list: ' } as const;
+
+export const electionWordings = {
+  change: ({ change }: { change: Change }, nameOf) => describeChangeInFull(change, nameOf),
+  cuts: ({ cuts }: { cuts: readonly Cut[] }, nameOf) => describeCuts(cuts, nameOf),
+  'election-start': ({ node, reason }: { node: number; reason: Reason }, nameOf) =>
+    `${nameOf(node)} started the election: ${describeReason(reason, nameOf)}`,
+  'election-running': () => 'An election is running',
+  'election-unfinished': () => 'The election had not ended at this point',
+  'election-partial': () => 'Only part of this election was recorded',
+  'election-result': (result: ElectionResult, nameOf) => describeResult(result, nameOf, formatTimeSpan),
+  'partition-end': ({ afterUs }: { afterUs: number }) =>
+    `The partition ended ${formatTimeSpan(afterUs)} after this election began`,
+  'leaders-afterwards': ({ leaders }: { leaders: Ids }, nameOf) => `After that, ${describeLeaders(leaders, nameOf)}`,
+  'list-sent'({ from, to, name, list, hasGrown, skipped }: Hop, nameOf) {
+    const names = skipped.map(({ node, state }) => (state ? `${nameOf(node)} (${state})` : nameOf(node)));
+    const actions = [
+      ...(hasGrown ? [list.length === 1 ? 'starts a list with its id' : 'adds its id'] : []),
+      ...(names.length === 0 ? [] : [`skips ${formatAll(names)}`]),
+      `sends ${name} [${list.join(', ')}] to ${nameOf(to)}`,
+    ];
+    return `${nameOf(from)} ${formatAll(actions)}`;
+  },
+  'list-back': ({ node, winner }: { node: number; winner: number }, nameOf) =>
+    `The list is back at ${nameOf(node)}, which started it. ${nameOf(winner)} has the highest id on it`,
+  'list-maximum': ({ list, winner }: { list: Ids; winner: number }) => `max(${list.join(', ')}) = ${winner}`,
+  announced: ({ node, name, winner }: { node: number; name: string; winner: number }, nameOf) =>
+    `${nameOf(node)} sends ${name} with id ${winner} around the ring`,
+  'announcement-passes': ({ nodes }: { nodes: Ids }, nameOf) => `It passes ${formatAll(nodes.map(nameOf))}`,
+  'message-sum': ({ of, names }: { of: keyof typeof sumLabels; names: readonly string[] }) =>
+    sumLabels[of] + sumMessages(names),
+  /** `counts` are the delivered messages of each initiator. */
+  'list-sum'({ counts }: { counts: readonly number[] }) {
+    const total = counts.reduce((sum, count) => sum + count, 0);
+    return counts.every((count) => count === counts[0])
+      ? `${counts.length} initiators × ${counts[0]} = ${total} messages`
+      : `${counts.length} initiators: ${counts.join(' + ')} = ${total} messages`;
+  },
+  'one-list-shown': ({ lists, initiator }: { lists: number; initiator: number }, nameOf) =>
+    `${lists} nodes each sent a list. Only ${nameOf(initiator)}’s is shown`,
+  'winners-shown': ({ winners }: { winners: Ids }, nameOf) =>
+    `Showing only messages to and from ${formatAll(winners.map(nameOf))}`,
+  'first-shown': ({ count }: { count: number }) => `Showing the first ${count} messages`,
+} satisfies Wordings;

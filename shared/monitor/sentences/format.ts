@@ -1,7 +1,7 @@
 /** Number formats of the web UI. A value is signed if its sign has a meaning. A dash stands for an unknown value. */
 
 import { termNumberOf } from '../../core/protocol.ts';
-import { describeBound, describeDuration, describeSigned } from '../../core/text/duration.ts';
+import { describeBound, describeDuration, describeSigned, roundDuration } from '../../core/text/duration.ts';
 import type { LimitsView } from '../frames/live-frames.ts';
 
 const dash = '–';
@@ -30,6 +30,14 @@ export const formatPpm = (rate: number | null | undefined): string =>
 export const formatPerMinute = (ppm: number): string => formatTimeSpan(ppm * 60);
 /** `12,345` */
 export const formatCount = (n: number): string => `${n}`.replace(/(?<!\..*)\B(?=(?:\d{3})+(?!\d))/g, ',');
+
+/** From this size on, an offset is rounded to whole milliseconds. */
+const minWholeMsUs = 10_000;
+
+/** A chart's labels have no room for the decimals of a table's column. */
+export const roundOffset = (us: number): number =>
+  roundDuration(Math.abs(us) < minWholeMsUs ? us : Math.round(us / 1_000) * 1_000);
+export const formatOffset = (us: number): string => `${us < 0 ? '−' : '+'}${formatTimeSpan(roundOffset(us))}`;
 
 /** Formats the minimum and maximum that a formula predicts: `28`, `≤ 28`, `4 to 11`, `≥ 4`. */
 export function formatLimits({ least, most }: LimitsView): string {

@@ -1,15 +1,15 @@
-/** Turns recorded messages into arrows, and words a group of arrows. Each outcome is told as it was recorded. */
+/** Turns recorded messages into arrows, and a group of arrows or marks into facts. Each outcome is told as it was recorded. */
 
 import { messageNameOf } from '../../core/message-names.ts';
 import type { NameOf } from '../../core/text/names.ts';
-import { formatAll, pluralise } from '../../core/text/plural.ts';
 import type { Step } from '../../simulation/diagram/in-groups.ts';
-import type { Arrow } from '../../simulation/diagram/types.ts';
+import type { Arrow, Mark } from '../../simulation/diagram/types.ts';
 import type { Absence, RecordedMessage } from '../journal/episodes.ts';
+import { describeFacts, type Fact } from '../sentences/facts.ts';
+import { labelNodeStep, type NodeStep } from '../sentences/node-steps.ts';
 import type { GroupPicture } from './pictures.ts';
-import type { StoryStep } from './story.ts';
+import { type Draft, type StoryStep, wordDraft } from './story.ts';
 
-const maxNamedArrows = 6;
 const never = Number.POSITIVE_INFINITY;
 
 /** What has become of a message by `atUs`. `absences` explain why it has not arrived. */
@@ -49,74 +49,45 @@ export const arrowsOf = (
   labelOf?: (message: RecordedMessage, index: number) => string,
 ): readonly Arrow[] => messages.map((message, i) => arrowOf(message, [], labelOf?.(message, i)));
 
-/** The predicates for one message and for several. `receivers` is a subject with its verb, such as `kmc is`. */
-function predicatesOf({ outcome, reason }: Arrow, receivers: string): readonly [one: string, several: string] {
-  switch (reason) {
-    case 'cut':
-      return ['is blocked by the partition', 'are blocked by the partition'];
-    case 'receiver-down':
-      return [`does not arrive, because ${receivers} down`, `do not arrive, because ${receivers} down`];
-    case 'sender-down':
-      return ['is lost, because its sender goes down', 'are lost, because their sender goes down'];
-    case 'undelivered':
-      return ['cannot be delivered', 'cannot be delivered'];
-    case 'paused':
-      return [`waits, because ${receivers} paused`, `wait, because ${receivers} paused`];
-    default:
-      return outcome === 'lost' ? ['is lost', 'are lost'] : ['is still on its way', 'are still on their way'];
-  }
+/** A mark that a sentence can be made from. */
+export interface StepMark extends Mark {
+  readonly does: NodeStep;
 }
 
-const namesOf = (ids: readonly number[], nameOf: NameOf): readonly string[] =>
-  [...new Set(ids.toSorted((a, b) => a - b))].map(nameOf);
+/** Only a step with a peer needs `nameOf`. */
+export const labelled = (does: NodeStep, nameOf: NameOf = String): Pick<StepMark, 'text' | 'does'> => ({
+  text: labelNodeStep(does, nameOf),
+  does,
+});
 
-/** One sentence for each way in which some of the arrows do not arrive, such as `The message to kmc is lost.` */
-export function describeOutcomes(arrows: readonly Arrow[], nameOf: NameOf): readonly string[] {
+/** One fact for each way in which some of the arrows do not arrive. */
+export function failuresOf(arrows: readonly Arrow[]): readonly Fact[] {
   const hasOneSender = arrows.every(({ from }) => from === arrows[0]?.from);
   const missing = arrows.filter(({ outcome }) => outcome !== 'received');
-  return [...Map.groupBy(missing, ({ outcome, reason }) => reason ?? outcome).values()].map((same) => {
-    const ids = same.map(({ to }) => to);
-    const receivers = namesOf(ids, nameOf);
-    const [one, several] = predicatesOf(same[0] as Arrow, receivers.length === 1 ? `${receivers[0]} is` : 'they are');
-    const messages = hasOneSender ? `The message${same.length === 1 ? '' : 's'}` : pluralise(same.length, 'message');
-    return `${messages} to ${formatAll(receivers)} ${same.length === 1 ? one : several}.`;
-  });
-}
-
-interface StepWords {
-  readonly subject: string;
-  readonly predicate: string;
-  /** Further sentences, about messages that do not arrive. */
-  readonly notes: readonly string[];
-}
-
-export function wordStep({ kind, label, arrows, marks }: Step, nameOf: NameOf): StepWords {
-  const subjects = namesOf(kind === 'send' ? arrows.map(({ from }) => from) : marks.map(({ node }) => node), nameOf);
-  const isOne = subjects.length === 1;
-  const subject = formatAll(subjects);
-  if (kind !== 'send') return { subject, predicate: marks[0]?.predicates?.[isOne ? 0 : 1] ?? label, notes: [] };
-  function receiversOf(some: readonly Arrow[]): string {
-    const ids = some.map(({ to }) => to);
-    return formatAll(namesOf(ids, nameOf));
-  }
-  const notes = describeOutcomes(arrows, nameOf);
-  const links = new Set(arrows.map(({ from, to }) => `${from} ${to}`));
-  // One list of receivers would claim messages that were not sent, unless every sender has the same receivers.
-  const isUniform = links.size === subjects.length * new Set(arrows.map(({ to }) => to)).size;
-  if (isUniform) return { subject, predicate: `${isOne ? 'sends' : 'send'} ${label} to ${receiversOf(arrows)}`, notes };
-  if (arrows.length > maxNamedArrows) return { subject, predicate: `send ${arrows.length} ${label} messages`, notes };
-  const parts = [...Map.groupBy(arrows, ({ from }) => from)].map(
-    ([from, own], i) => `${i === 0 ? `sends ${label}` : nameOf(from)} to ${receiversOf(own)}`,
+  return [...Map.groupBy(missing, ({ outcome, reason }) => reason ?? (outcome as 'lost' | 'late'))].map(
+    ([reason, same]) => ({ kind: 'not-arrived', reason, receivers: same.map(({ to }) => to), hasOneSender }),
   );
-  return { subject: nameOf(Number(arrows[0]?.from)), predicate: parts.join('; '), notes };
+}
+
+/** The marks of a group must be `StepMark`s. `cause` is a group of marks that leads to these messages in one step. */
+export function factsOf({ kind, label: name, arrows, marks }: Step, cause?: Step): readonly Fact[] {
+  if (kind !== 'send')
+    return [{ kind: 'node-step', nodes: marks.map(({ node }) => node), step: (marks[0] as StepMark).does }];
+  const sends = { kind: 'sends', name, links: arrows.map(({ from, to }) => ({ from, to })) } as const;
+  const failures = failuresOf(arrows);
+  if (cause === undefined) return [sends, ...failures];
+  return cause.marks.every(({ node }) => arrows.some(({ from }) => from === node))
+    ? [{ ...sends, after: (cause.marks[0] as StepMark).does }, ...failures]
+    : [...factsOf(cause), sends, ...failures];
 }
 
 /** One sentence, such as `kmc sends ELECTION to mit and master.`, and more if a message does not arrive. */
-export function describeStep(step: Step, nameOf: NameOf): string {
-  const { subject, predicate, notes } = wordStep(step, nameOf);
-  return [`${subject} ${predicate}.`, ...notes].join(' ');
-}
+export const describeStep = (step: Step, nameOf: NameOf, cause?: Step): string =>
+  describeFacts(factsOf(step, cause), nameOf);
 
 /** One step for each group of the picture. */
+export const draftGroups = (picture: GroupPicture): readonly Draft[] =>
+  picture.groups.map((group, i) => ({ text: factsOf(group), picture: { ...picture, count: i + 1 } }));
+
 export const tellGroups = (picture: GroupPicture, nameOf: NameOf): readonly StoryStep[] =>
-  picture.groups.map((group, i) => ({ text: describeStep(group, nameOf), picture: { ...picture, count: i + 1 } }));
+  draftGroups(picture).map((draft) => wordDraft(draft, nameOf));

@@ -1,24 +1,25 @@
 /** Tells a partition: who came to lead on each side, and who led after its end. */
 
+import { formatAll } from '../../core/text/plural.ts';
 import type { Mark } from '../../simulation/diagram/types.ts';
 import type { Partition, Period } from '../journal/episodes.ts';
+import { describeCuts } from '../sentences/changes.ts';
+import { describeLeaders } from '../sentences/election.ts';
 import { formatTimeSpan } from '../sentences/format.ts';
-import { describeBeginning, describeLeaders, describePartition, describeRivals } from '../sentences/partition.ts';
-import { tellGroups } from './arrows.ts';
-import { drawMarks, periodBarOf, splitLanes, type Wording, word } from './periods.ts';
+import type { NodeStep } from '../sentences/node-steps.ts';
+import { labelled, tellGroups } from './arrows.ts';
+import { drawMarks, periodBarOf, splitLanes } from './periods.ts';
 import type { GroupPicture } from './pictures.ts';
 import type { Cast, StoryStep, Teller } from './story.ts';
 
 const never = Number.POSITIVE_INFINITY;
 
-function wordEvent(event: Partition['events'][number], nameOf: Cast['nameOf']): Wording {
-  if (event.kind === 'election.stepped-down') return word('steps down', 'steps down', 'step down');
-  if (event.kind === 'heartbeat.suspected')
-    return word(`suspects ${nameOf(event.peer)}`, 'suspects', 'suspect', ` ${nameOf(event.peer)}`);
-  const term = `term ${event.term.number}`;
+function stepOf(event: Partition['events'][number]): NodeStep {
+  if (event.kind === 'election.stepped-down') return { kind: 'steps-down' };
+  if (event.kind === 'heartbeat.suspected') return { kind: 'suspects', peer: event.peer };
   return event.leader === event.node
-    ? word(`wins ${term}`, 'becomes', 'become', ` the leader (${term})`)
-    : word(`follows ${nameOf(event.leader)}`, 'follows', 'follow', ` ${nameOf(event.leader)}`);
+    ? { kind: 'wins', term: event.term.number }
+    : { kind: 'follows', peer: event.leader };
 }
 
 /** The parts of the periods from `sinceUs` up to, but without, `untilUs`. */
@@ -38,13 +39,23 @@ function draw(partition: Partition, cast: Cast, sinceUs: number, untilUs: number
   const members = cast.nodes.filter(({ role }) => role === 'member');
   const marks = partition.events
     .filter(({ trueUs }) => sinceUs <= trueUs && trueUs < untilUs)
-    .map((event): Mark => ({ node: event.node, atUs: event.trueUs, kind: 'step', ...wordEvent(event, cast.nameOf) }));
+    .map(
+      (event): Mark => ({
+        node: event.node,
+        atUs: event.trueUs,
+        kind: 'step',
+        ...labelled(stepOf(event), cast.nameOf),
+      }),
+    );
   const leads = clip(partition.leaders, sinceUs, untilUs).map((period) =>
     periodBarOf(period, 'leads', period.toUs === null ? 'leads' : ''),
   );
   const lanes = sinceUs === partition.healedUs ? members : splitLanes(members, partition.cuts);
   return drawMarks(lanes, marks, clip(partition.absences, sinceUs, untilUs), leads);
 }
+
+const describeBeginning = ({ cuts, cause }: Partition, nameOf: Cast['nameOf']): string =>
+  describeCuts(cuts, nameOf, cause?.kind === 'healed');
 
 /** The steps while the links were cut, and those after it. */
 function tellPhases(partition: Partition, cast: Cast): readonly (readonly StoryStep[])[] {
@@ -61,9 +72,7 @@ function tellPhases(partition: Partition, cast: Cast): readonly (readonly StoryS
       { text: `${ending}, ${leadersAt(untilUs)}.`, picture, note: isTruncated ? 'Later steps are left out.' : '' },
     ];
   }
-  const rivals = describeRivals(partition, cast.nameOf).map((text) => `${text}. `);
-  const ending = healedUs === null ? 'With the links still cut' : 'At the end of the partition';
-  const during = tell(describeBeginning(partition, cast.nameOf), fromUs, healedUs ?? never, rivals.join('') + ending);
+  const during = tell(describeBeginning(partition, cast.nameOf), fromUs, healedUs ?? never, 'With the links still cut');
   if (healedUs === null) return [during];
   return [
     during,
@@ -72,7 +81,15 @@ function tellPhases(partition: Partition, cast: Cast): readonly (readonly StoryS
 }
 
 export const partitionTeller: Teller<Partition> = {
-  headline: (partition, { nameOf }) => describePartition(partition, nameOf),
+  headline(partition, { nameOf }) {
+    const { fromUs, healedUs } = partition;
+    const leaders = leadersBefore(partition, healedUs ?? never).map(nameOf);
+    return [
+      describeBeginning(partition, nameOf),
+      ...(leaders.length > 1 ? [`${formatAll(leaders)} led at the same time`] : []),
+      ...(healedUs === null ? [] : [`it ended after ${formatTimeSpan(healedUs - fromUs)}`]),
+    ].join('; ');
+  },
   figures: (partition, cast) =>
     tellPhases(partition, cast).map((steps) => {
       const last = steps.at(-1) as StoryStep;

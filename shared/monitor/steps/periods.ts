@@ -5,33 +5,28 @@ import type { Step } from '../../simulation/diagram/in-groups.ts';
 import type { Bar, Lane, Mark } from '../../simulation/diagram/types.ts';
 import type { Absence, Cut, Period } from '../journal/episodes.ts';
 import { sidesOf } from '../journal/sides.ts';
+import { labelled, type StepMark } from './arrows.ts';
 import type { GroupPicture } from './pictures.ts';
 
-export type Wording = Required<Pick<Mark, 'text' | 'predicates'>>;
+const beginnings = {
+  starting: 'goes-down',
+  down: 'goes-down',
+  paused: 'is-paused',
+  unreachable: 'becomes-unreachable',
+} as const;
 
-export const word = (text: string, one: string, several: string, rest = ''): Wording => ({
-  text,
-  predicates: [one + rest, several + rest],
-});
-
-const absenceWordings: Readonly<Record<Absence['state'], Wording>> = {
-  starting: word('down', 'goes down', 'go down'),
-  down: word('down', 'goes down', 'go down'),
-  paused: word('paused', 'is paused', 'are paused'),
-  unreachable: word('unreachable', 'becomes unreachable', 'become unreachable'),
-};
-const resumption = word('resumes', 'responds again', 'respond again');
-const startUp = word('starts up', 'starts up', 'start up');
-
-export const absenceMarksOf = (absences: readonly Absence[]): readonly Mark[] =>
-  absences.flatMap(({ node, fromUs, toUs, state }): readonly Mark[] => {
+export const absenceMarksOf = (absences: readonly Absence[]): readonly StepMark[] =>
+  absences.flatMap(({ node, fromUs, toUs, state }): readonly StepMark[] => {
     // A paused node that is killed does not respond in between.
     const isBack =
       toUs !== null &&
       !absences.some((next) => next.node === node && next.fromUs === toUs && next.state === 'down' && isSilent(state));
+    const end = labelled({ kind: isSilent(state) ? 'responds-again' : 'starts-up' });
     return [
-      ...(fromUs === null ? [] : [{ node, atUs: fromUs, kind: 'crash', ...absenceWordings[state] } as const]),
-      ...(isBack ? [{ node, atUs: toUs, kind: 'step', ...(isSilent(state) ? resumption : startUp) } as const] : []),
+      ...(fromUs === null
+        ? []
+        : [{ node, atUs: fromUs, kind: 'crash', ...labelled({ kind: beginnings[state] }) } as const]),
+      ...(isBack ? [{ node, atUs: toUs, kind: 'step', ...end } as const] : []),
     ];
   });
 
@@ -45,7 +40,11 @@ export const periodBarOf = ({ node, fromUs, toUs }: Period, kind: Bar['kind'], t
 
 /** Only an absence without a mark needs a text. */
 export const absenceBarOf = (absence: Absence): Bar =>
-  periodBarOf(absence, 'down', absenceMarksOf([absence]).length === 0 ? absenceWordings[absence.state].text : '');
+  periodBarOf(
+    absence,
+    'down',
+    absenceMarksOf([absence]).length === 0 ? labelled({ kind: beginnings[absence.state] }).text : '',
+  );
 
 /** A diagram without messages. Its steps keep the order of time, because no arrow shows what caused what. */
 export function drawMarks(

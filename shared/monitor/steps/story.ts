@@ -1,4 +1,6 @@
 /** A story explains something that has just happened in the cluster, in steps like those of a lesson. */
+import type { NameOf } from '../../core/text/names.ts';
+import { describeFact, describeFacts, type Fact } from '../sentences/facts.ts';
 import type { LessonNode, Picture } from './pictures.ts';
 
 export interface StoryStep {
@@ -8,19 +10,33 @@ export interface StoryStep {
   readonly working?: readonly string[];
   /** Says what the picture leaves out. */
   readonly note?: string | undefined;
+  /** What the words above are made from. */
+  readonly facts?: StepFacts;
 }
+
+export interface StepFacts {
+  readonly text: readonly Fact[];
+  readonly working?: readonly Fact[];
+  readonly note?: readonly Fact[];
+}
+
+/** A step before it is put into words. */
+export interface Draft extends StepFacts {
+  readonly picture: Picture;
+}
+
+export const wordDraft = ({ picture, ...facts }: Draft, nameOf: NameOf): StoryStep => ({
+  picture,
+  facts,
+  text: describeFacts(facts.text, nameOf),
+  ...(facts.working && { working: facts.working.map((fact) => describeFact(fact, nameOf)) }),
+  ...(facts.note && { note: describeFacts(facts.note, nameOf) }),
+});
 
 /** It is plain data, so later events cannot change it. */
 export interface Story {
   readonly title: string;
   readonly steps: readonly StoryStep[];
-}
-
-/** `10 ELECTION + 4 OK = 14 messages`, or `4 COORDINATOR messages`. `names` has one name for each message. */
-export function sumMessages(names: readonly string[]): string {
-  const counts = [...new Set(names)].map((name) => `${names.filter((other) => other === name).length} ${name}`);
-  const noun = names.length === 1 ? 'message' : 'messages';
-  return counts.length > 1 ? `${counts.join(' + ')} = ${names.length} ${noun}` : `${counts[0] ?? 0} ${noun}`;
 }
 
 /** The nodes of the cluster, in the order in which a sample has their errors. */

@@ -1,15 +1,12 @@
 /** Tells a switch of algorithms: which members switched, and when they could use the new lock. */
 
-import { formatAll } from '../../core/text/plural.ts';
 import type { Mark } from '../../simulation/diagram/types.ts';
 import type { Switch } from '../journal/episodes.ts';
 import { describeChangeInFull } from '../sentences/changes.ts';
-import { tellGroups } from './arrows.ts';
-import { drawMarks, word } from './periods.ts';
-import type { Cast, StoryStep, Teller } from './story.ts';
-
-const switches = word('switches', 'switches', 'switch');
-const opens = word('opens the lock', 'opens', 'open', ' the new lock');
+import type { Fact } from '../sentences/facts.ts';
+import { draftGroups, labelled } from './arrows.ts';
+import { drawMarks } from './periods.ts';
+import { type Cast, type StoryStep, type Teller, wordDraft } from './story.ts';
 
 /** The steps, and then the whole picture. A history does not record the messages of a switch. */
 function tell({ cause, events, absences }: Switch, { nodes, nameOf }: Cast): readonly StoryStep[] {
@@ -19,13 +16,14 @@ function tell({ cause, events, absences }: Switch, { nodes, nameOf }: Cast): rea
       node,
       atUs: trueUs,
       kind: 'step',
-      ...(kind === 'node.opened' ? opens : switches),
+      ...labelled({ kind: kind === 'node.opened' ? 'opens-lock' : 'switches' }),
     }),
   );
   const picture = drawMarks(lanes, marks, absences);
-  const missing = lanes.filter(({ id }) => events.every(({ node }) => node !== id)).map(({ name }) => name);
-  const rest = missing.length === 0 ? '' : ` ${formatAll(missing)} did not switch at that time.`;
-  return [...tellGroups(picture, nameOf), { text: `${describeChangeInFull(cause, nameOf)}.${rest}`, picture }];
+  const missing = lanes.map(({ id }) => id).filter((id) => events.every(({ node }) => node !== id));
+  const rest: readonly Fact[] = missing.length === 0 ? [] : [{ kind: 'not-switched', nodes: missing }];
+  const text: readonly Fact[] = [{ kind: 'change', change: cause }, ...rest];
+  return [...draftGroups(picture), { text, picture }].map((draft) => wordDraft(draft, nameOf));
 }
 
 export const switchTeller: Teller<Switch> = {

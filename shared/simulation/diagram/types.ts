@@ -37,8 +37,6 @@ export interface Mark {
   readonly atUs: number;
   readonly text: string;
   readonly effect?: string | undefined;
-  /** What happens, as the predicate of a sentence about one node and about several. */
-  readonly predicates?: readonly [one: string, several: string];
   readonly kind: 'step' | 'crash' | 'wait';
   readonly isFaint?: boolean | undefined;
 }

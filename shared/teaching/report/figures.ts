@@ -1,8 +1,10 @@
 /** Draws the pictures of a report, each as a whole SVG document. Lengths are in pixels. */
 
 import type { Episode } from '../../monitor/journal/episodes.ts';
+import { describeCloseUp } from '../../monitor/sentences/convergence.ts';
+import { describeFacts } from '../../monitor/sentences/facts.ts';
 import { chartOfRun } from '../../monitor/steps/clocks/charts.ts';
-import { explainCloseUp } from '../../monitor/steps/clocks/close-up.ts';
+import { chartOfCloseUp } from '../../monitor/steps/clocks/close-up.ts';
 import { drawChart } from '../../monitor/steps/clocks/draw-chart.ts';
 import { drawRing } from '../../monitor/steps/draw-ring.ts';
 import type { Picture } from '../../monitor/steps/pictures.ts';
@@ -57,15 +59,15 @@ export const drawEpisode = (episode: Episode, { cast }: ReportedRun): readonly F
 
 /** One figure of a few ordinary rounds for each setting of the clocks that had teeth. */
 export const drawCloseUps = ({ curve, cast, startUs }: ReportedRun): readonly Figure[] =>
-  (curve.closeUps ?? []).map((closeUp) => {
-    const { picture, ...words } = explainCloseUp(closeUp, cast, startUs);
-    return { ...words, svg: drawChart(picture, { width: chartWidth, height: 260, colour, maxMarkRows: 2 }) };
-  });
+  (curve.closeUps ?? []).map((closeUp) => ({
+    ...describeCloseUp(closeUp, startUs),
+    svg: drawChart(chartOfCloseUp(closeUp, cast), { width: chartWidth, height: 260, colour, maxMarkRows: 2 }),
+  }));
 
 /** Returns `undefined` if no clock has run yet. */
 export function drawOffsets(run: ReportedRun): Figure | undefined {
   const chart = chartOfRun(run, run.cast, run.startUs);
   if (chart === undefined) return undefined;
   const svg = drawChart(chart, { width: chartWidth, height: 400, colour, maxMarkRows: 6 });
-  return { svg, text: '', note: [chartCaption, ...chart.omissions].join(' ') };
+  return { svg, text: '', note: `${chartCaption} ${describeFacts(chart.omissions, run.cast.nameOf)}`.trim() };
 }

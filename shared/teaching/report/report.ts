@@ -8,7 +8,7 @@ import type { RuntimeName } from '../../monitor/frames/live-frames.ts';
 import type { Episode } from '../../monitor/journal/episodes.ts';
 import { describeSetup, titleOf } from '../../monitor/sentences/algorithms.ts';
 import { describeChange, describeChangeInFull } from '../../monitor/sentences/changes.ts';
-import { closeUpKey } from '../../monitor/steps/clocks/close-up.ts';
+import { closeUpKey } from '../../monitor/sentences/convergence.ts';
 import { tellerOf } from '../../monitor/steps/tell.ts';
 import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import { type Entry, keepTogether, tag, writeGiven } from '../exercises/record.ts';

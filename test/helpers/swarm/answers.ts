@@ -5,7 +5,7 @@ import { Recording } from '../../../services/web/data/simulation/worker/recordin
 import { verdictLineOf } from '../../../services/web/views/overview/summary-lines.ts';
 import { describeFaults } from '../../../services/web/views/part-view/part-status.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
-import { describeOutcome } from '../../../shared/monitor/sentences/election.ts';
+import { describeLastElection } from '../../../shared/monitor/sentences/election.ts';
 import { inTimeOrder, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
 import { readHistory } from '../../../shared/simulation/formats/history-reader.ts';
 import { compareRounds } from './page.ts';
@@ -63,12 +63,12 @@ function compareViews({ snapshot: { state }, nodes }, store, context) {
   for (const { attempted, delivered } of Object.values(last?.messages ?? {}))
     expect(delivered, context).toBeLessThanOrEqual(attempted);
   if (next || !election?.isOver) return;
-  const title = describeOutcome(election, (id) => nodes.find((node) => node.id === id).name);
-  const [, winners, delivered] = /^(.* won).*?(\d+)(?: messages?)? delivered/.exec(title);
-  expect(status, context).toMatch(new RegExp(`${winners} the election.*\\(${delivered} message`));
+  expect(status, context).toContain(describeLastElection(last));
+  const winners = election.winners.map((id) => nodes.find((node) => node.id === id).name);
+  expect(last, context).toMatchObject({ winners, sent: election.messageCount, delivered: election.delivered });
   const inTable = Object.values(last.messages).reduce((sum, counts) => sum + counts.delivered, 0);
   const arrows = election.messages.filter(({ outcome }) => outcome === 'received').length;
-  expect([inTable, arrows], context).toEqual([Number(delivered), Number(delivered)]);
+  expect([inTable, arrows], context).toEqual([last.delivered, last.delivered]);
 }
 
 export function compareAnswers(cluster, store, context) {

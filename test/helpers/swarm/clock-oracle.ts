@@ -1,87 +1,37 @@
-/**
- * Checks what the steps say of clocks against the history of a run (`journal-run.ts`). Each sentence must match one
- * pattern, whose check reads only the history. A sentence without a pattern fails.
- */
+/** Checks the facts and the pictures of the clocks' steps against the history of a run (`journal-run.ts`). */
 import { expect } from 'vitest';
-import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
+import { describeFact } from '../../../shared/monitor/sentences/facts.ts';
+import { draftCorrection, explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
 import { convergenceTeller } from '../../../shared/monitor/steps/clocks/teller.ts';
 import { errorAt, pendingAt } from '../../../shared/runtime/oracle.ts';
 import { expectTrueArithmetic, plain } from '../sim/stories.ts';
+import { areSame } from './change-oracle.ts';
+import { arrowChecks, expectTrueFacts, expectTrueStep } from './fact-oracle.ts';
 import { arrowsIn, expectRecordedArrows, limitsAt, trueStateAt } from './journal-run.ts';
 
 const units = { ms: 1e3, s: 1e6, min: 60e6, h: 3_600e6 };
-const amount = '[+−]?[\\d.]+ (?:ms|s)(?: \\([^)]*\\))?';
-const span = '(?:[\\d.]+ (?:ms|s|min|h) ?)+?';
-const names = '\\d+ members|\\w+(?:(?:, | and )\\w+)*';
 
-function microsecondsOf(text) {
-  const parts = [...text.replace(/ \(.*/, '').matchAll(/([\d.]+) (ms|s|min|h)/g)];
-  return (text.startsWith('−') ? -1 : 1) * parts.reduce((sum, [, count, unit]) => sum + count * units[unit], 0);
+/** The first amount in a picture's label, or in a line of the timeline. */
+function amountIn(label) {
+  const [, sign, parts] = /(−?)((?:[\d.]+ ?(?:ms|s|min|h)\b ?)+)/.exec(plain(label));
+  const terms = [...parts.matchAll(/([\d.]+) ?(ms|s|min|h)/g)];
+  return (sign ? -1 : 1) * terms.reduce((sum, [, count, unit]) => sum + count * units[unit], 0);
 }
-const isNear = (text, us, toleranceUs) => Math.abs(microsecondsOf(text) - us) <= toleranceUs + 1e-6;
+const isNear = (us, recordedUs, toleranceUs) => Math.abs(us - recordedUs) <= toleranceUs + 1e-6;
 const spreadOf = (errorsUs) => (errorsUs.length === 0 ? 0 : Math.max(...errorsUs) - Math.min(...errorsUs));
 const unique = (ids) => [...new Set(ids)];
 
-/** Whether a list of names, or a count of members, stands for exactly these nodes. */
-function areNamed({ cast }, text, ids) {
-  const count = /^(\d+) members$/.exec(text)?.[1];
-  if (count !== undefined) return Number(count) === unique(ids).length;
-  return `${text.split(/, | and /).sort()}` === `${unique(ids).map(cast.nameOf).sort()}`;
-}
-
-/** `patterns` maps the source of a regular expression to a check of its groups. */
-function expectTrueText(run, text, patterns) {
-  for (const sentence of plain(text)
-    .split(/\.(?: |$)/)
-    .filter(Boolean)) {
-    const results = Object.entries(patterns).flatMap(([source, check]) => {
-      const match = new RegExp(`^(?:${source})$`).exec(sentence);
-      return match === null ? [] : Boolean(check(...match.slice(1)));
-    });
-    expect(results, `"${sentence}" in ${run.context}`).toEqual([true]);
-  }
-}
-
-/** The sentences about the arrows of one step. The arrows themselves are checked against the history. */
-function arrowPatterns(run, arrows) {
-  const ends = (some, end) => some.map((arrow) => arrow[end]);
-  const outcomes = {
-    '(?:is|are) lost': 'lost',
-    '(?:is|are) blocked by the partition': 'cut',
-    'do(?:es)? not arrive, because .* down': 'receiver-down',
-    '(?:is|are) lost, because .* goes down': 'sender-down',
-    'cannot be delivered': 'undelivered',
-    'waits?, because .* paused': 'paused',
-    '(?:is|are) still on (?:its|their) way': 'late',
-  };
-  const missing = Object.entries(outcomes).map(([predicate, why]) => [
-    `(?:The messages?|(\\d+) messages?) to (${names}) ${predicate}`,
-    (count, receivers) => {
-      const same = arrows.filter(({ outcome, reason }) => (reason ?? outcome) === why);
-      return areNamed(run, receivers, ends(same, 'to')) && Number(count ?? same.length) === same.length;
-    },
-  ]);
-  return {
-    [`(${names}) sends? (\\w+) to (${names})`]: (senders, name, receivers) =>
-      arrows.every(({ label }) => label === name) &&
-      areNamed(run, senders, ends(arrows, 'from')) &&
-      areNamed(run, receivers, ends(arrows, 'to')),
-    ...Object.fromEntries(missing),
-  };
-}
+/** These facts explain a picture or a rule, and claim nothing about the run. */
+const keys = (...kinds) => Object.fromEntries(kinds.map((kind) => [kind, () => true]));
 
 const lineAt = ({ history }, id, atUs) =>
   history.findLast(({ kind, node, trueUs }) => kind === 'clock.line' && node === id && trueUs <= atUs);
 
-/** `test/helpers/sim/calculator.ts` checks the picture and the numbers of a fitted line. */
-const fitPatterns = {
-  'A dot is one exchange, .*|Its bar is ±RTT / 2, .*|The picture has \\d+ dots': () => true,
-  'The line gives .*|Its fit misses a bar, .*|That is (?:its adjustment|\\w+’s offset)': () => true,
-};
+/** `test/helpers/sim/calculator.ts` checks the picture of a fitted line. */
+const fitChecks = keys('dots-key', 'dots-shown');
 
 function roundOracle(run, event, { untilUs, limits }) {
   const { history, messages, cast } = run;
-  const leader = cast.nameOf(event.node);
   const sampled = history.filter(
     (e) => e.kind === 'berkeley.sampled' && e.node === event.node && e.trueUs === event.trueUs,
   );
@@ -104,26 +54,43 @@ function roundOracle(run, event, { untilUs, limits }) {
   const sizeUs = Math.max(...clocks.map(({ by }) => Math.abs(by)));
   const unitUs = sizeUs >= 10e6 ? 10_000 : sizeUs > 10_000 ? 1_000 : 10;
   const idsWith = (test) => clocks.filter(test).map(({ id }) => id);
-  const clockOf = (name) => clocks.find(({ id }) => cast.nameOf(id) === name);
+  const clockOf = (node) => clocks.find(({ id }) => id === node);
+  const clockNamed = (name) => clocks.find(({ id }) => cast.nameOf(id) === name);
   /** A list must be complete, unless its clocks only have to be among those for which the test holds. */
-  const are = (test) => (text) => areNamed(run, text, idsWith(test));
-  const areAmong = (test) => (text) =>
-    /members$/.test(text)
-      ? Number.parseInt(text, 10) <= idsWith(test).length
-      : text
-          .split(/, | and /)
-          .map(clockOf)
-          .every(test);
-  const moves = (how) => are(({ answer, isFrozen }) => answer?.how === how && !isFrozen);
-  const refuses = are(({ answer }) => answer?.reason === 'panic');
-  const isFrozen = are((clock) => clock.answer?.how !== undefined && clock.isFrozen);
-  const isLost = areAmong(({ hasFailed }) => hasFailed);
-  const isUnmoved = areAmong(({ answer }) => answer?.how === undefined);
-  const rule = event.rule === 'median' ? 'median' : 'mean';
-  const goal = `the ${rule} of (?:the other ${event.counted.length}|${event.counted.length} members?)|${event.counted.length === 1 && event.counted[0].of === event.node ? `its own time|${leader}’s time` : '$^'}`;
+  const are = (test) => (ids) => areSame(ids, idsWith(test));
+  const areAmong = (test) => (ids) => ids.map(clockOf).every(test);
+  const isPending = ({ id }) =>
+    !messages.some(
+      (m) =>
+        m.to === id &&
+        m.sentUs === event.trueUs &&
+        m.name === 'ADJUST' &&
+        m.outcome !== 'received' &&
+        m.endUs <= untilUs,
+    );
+  const moves = {
+    step: are(({ answer, isFrozen }) => answer?.how === 'step' && !isFrozen),
+    slew: are(({ answer, isFrozen }) => answer?.how === 'slew' && !isFrozen),
+    frozen: are(({ answer, isFrozen }) => answer?.how !== undefined && isFrozen),
+    refused: are(({ answer }) => answer?.reason === 'panic'),
+    ignored: are(({ answer }) => ![undefined, 'panic'].includes(answer?.reason)),
+    lost: areAmong(({ hasFailed }) => hasFailed),
+    open: areAmong((clock) => clock.answer === undefined && isPending(clock)),
+  };
+  const results = {
+    ...moves,
+    told: areAmong(({ answer }) => answer?.how === undefined),
+    adjusted: ([only]) =>
+      clocks
+        .filter(({ by }) => Math.abs(by) > limits.inSyncUs / 2 + 1.5 * unitUs)
+        .every(({ id, answer }) => answer?.how !== undefined && id === (only ?? id)) &&
+      clocks.every(({ answer }) => answer?.reason === undefined),
+  };
+  const areLeftOut = are(({ isCounted }) => !isCounted);
+  const hasLeftOut = () => !areLeftOut([]);
   const voteUs = event.counted.find(({ of }) => of === event.node)?.offset ?? 0;
-  const isVote = (text) => isNear(text, voteUs, unitUs);
-  const unread = cast.nodes.filter(({ id, role }) => role === 'member' && !idsWith(() => true).includes(id));
+  const isVote = ({ us }) => isNear(us, voteUs, unitUs);
+  const unread = cast.nodes.filter(({ id, role }) => role === 'member' && !clockOf(id)).map(({ id }) => id);
   const startUs = history.findLast(
     (e) =>
       e.kind === 'berkeley.round-started' &&
@@ -136,101 +103,63 @@ function roundOracle(run, event, { untilUs, limits }) {
   );
   const repeated = unique(polls.filter(({ message }) => message.probe > 0).map(({ to }) => to));
   const hasSample = (id) => sampled.some(({ of }) => of === id);
-  const title = `Round ${event.round}: `;
-  const always = () => true;
-  const patterns = {
-    [`Round ${event.round} of the Berkeley algorithm`]: always,
-    [`${title}${leader} adjusted (its own clock|the (?:other )?clocks|\\w+) to (?:${goal})`]: (moved) => {
-      const far = clocks.filter(({ by }) => Math.abs(by) > limits.inSyncUs / 2 + 1.5 * unitUs);
-      const only = moved.startsWith('the ') ? undefined : clockOf(moved === 'its own clock' ? leader : moved);
-      return (
-        far.every((one) => one.answer?.how !== undefined && one === (only ?? one)) &&
-        clocks.every(({ answer }) => answer?.reason === undefined)
-      );
-    },
-    [`${title}(${names}) refused to move to (?:${goal})`]: refuses,
-    [`${title}(${names}) cannot move to (?:${goal})`]: isFrozen,
-    [`${title}(${names}) did not get the adjustment to (?:${goal})`]: isLost,
-    [`${title}${leader} told (${names}) to move to (?:${goal})`]: isUnmoved,
-    [`As the leader, it asks for their times in round ${event.round}`]: always,
-    [`From these times and the round trips, ${leader} estimates each clock’s offset`]: always,
-    [`${leader} takes the ${rule} of the offsets(?: and leaves out (${names}))?`]: (leftOut) =>
-      leftOut === undefined ? clocks.every(({ isCounted }) => isCounted) : are(({ isCounted }) => !isCounted)(leftOut),
-    [`The ${rule} leaves out (${names})`]: are(({ isCounted }) => !isCounted),
-    'It still gets an adjustment': () => clocks.some(({ isCounted }) => !isCounted),
-    [`${leader} repeats a POLL if its REPORT is slow or missing, so it polls (.*)`]: (list) =>
-      `${list.split(/, | and /).sort()}` ===
-      `${repeated.map((id) => `${cast.nameOf(id)} ${polls.filter(({ to }) => to === id).length} times`).sort()}`,
-    'It uses the shortest round trip': () => repeated.some(hasSample),
-    [`It gets no usable REPORT from (${names})`]: (text) =>
-      areNamed(
-        run,
-        text,
+  const rule = event.rule === 'median' ? 'median' : 'mean';
+  const isEachAdjustment = () => clocks.every(({ answer, by }) => (answer?.by ?? by) === by);
+  /** A fact with one of these fields must have this value. */
+  const givens = { leader: event.node, round: event.round, rule, unitUs };
+  const checks = {
+    ...keys('round-title', 'round-subject', 'asks-for-times', 'estimates', 'one-poll-shown', 'all-reported'),
+    ...keys('offset-formula', 'times-from-poll', 'names-key', 'before-key', 'sign-key', 'frozen-key'),
+    ...fitChecks,
+    'round-outcome': ({ result, nodes, average }) =>
+      results[result](nodes) &&
+      (average === null
+        ? `${event.counted.map(({ of }) => of)}` === `${event.node}`
+        : average.rule === rule && average.count === event.counted.length),
+    'takes-average': ({ leftOut }) => areLeftOut(leftOut),
+    'leaves-out': ({ leftOut }) => areLeftOut(leftOut),
+    'still-adjusted': hasLeftOut,
+    'left-out-key': hasLeftOut,
+    'repeats-polls': ({ repeats }) =>
+      areSame(
+        repeats.map((one) => `${one.of} ${one.polls}`),
+        repeated.map((id) => `${id} ${polls.filter(({ to }) => to === id).length}`),
+      ),
+    'uses-shortest': () => repeated.some(hasSample),
+    'no-report': ({ nodes }) =>
+      areSame(
+        nodes,
         repeated.filter((id) => !hasSample(id)),
       ),
-    // `test/helpers/sim/calculator.ts` compares these numbers with the messages.
-    [`Times count from when ${leader} sent the POLL, .*|offset = reported time .*|Each member has reported its time`]:
-      always,
-    [`(\\w+): \\S+ \\+ \\S+ / 2 − \\S+(?: = ${amount})? [=≈] (${amount})`]: (name, text) =>
-      isNear(text, clockOf(name).offset, unitUs / 2),
-    'Its own offset is 0': () => Math.abs(voteUs) <= unitUs / 2,
-    [`${leader} is a new leader, so it counts as the group’s time, (${amount}), not as 0`]: isVote,
-    [`group’s time = median of .* (${amount})`]: isVote,
-    [`${leader} fits a line to its last .* with (\\w+)`]: (name) => clockOf(name) !== undefined,
-    'Each other member has its own line': () => sampled.length > 1,
-    ...fitPatterns,
-    [`No reading from (${names})`]: (text) =>
-      areNamed(
-        run,
-        text,
-        unread.map(({ id }) => id),
-      ),
-    [`(${names}) jumps? to the ${rule} at once \\(a step\\)`]: moves('step'),
-    [`(${names}) moves? towards the ${rule} gradually \\(a slew\\)`]: moves('slew'),
-    [`(${names}) cannot move, because .* frozen`]: isFrozen,
-    [`(${names}) refuses? so large an adjustment`]: refuses,
-    [`(${names}) ignores? (?:its|their) ADJUST`]: are(({ answer }) => ![undefined, 'panic'].includes(answer?.reason)),
-    [`(${names}) do(?:es)? not move, because (?:its|their) ADJUST does not arrive`]: isLost,
-    [`(${names}) ha(?:s|ve) not adjusted yet`]: areAmong(
-      ({ id, answer }) =>
-        answer === undefined &&
-        !messages.some(
-          (m) =>
-            m.to === id &&
-            m.sentUs === event.trueUs &&
-            m.name === 'ADJUST' &&
-            m.outcome !== 'received' &&
-            m.endUs <= untilUs,
-        ),
-    ),
-    [`Each adjustment is the ${rule} minus that clock’s offset|Adjustment = ${rule} − offset`]: () =>
-      clocks.every(({ answer, by }) => (answer?.by ?? by) === by),
-    [`Each name has its offset from ${leader}|The numbers are the offsets before the adjustment`]: always,
-    'A round can poll each member several times|One poll per member is shown': always,
-    'A clock that is ahead has a positive offset|A frozen clock’s offset includes its pending adjustments': always,
-    'An outlier or a newly started clock may be left out': () => clocks.some(({ isCounted }) => !isCounted),
-    // The lines of the arithmetic.
-    [`${rule} (?:= \\((.*)\\) / ${event.counted.length} = .*|of (.*)) [=≈] (${amount})`]: (sum, list, result) => {
-      const terms = (sum ?? list).match(/−?[\d.]+/g).map((term) => `${term} ${unitUs === 10_000 ? 's' : 'ms'}`);
-      const areTrue = event.counted.every(({ of, offset }, i) =>
-        isNear(terms[i], offset, of === event.node ? unitUs : unitUs / 2),
-      );
-      return terms.length === event.counted.length && areTrue && isNear(result, event.average, unitUs);
-    },
-    [`(\\w+): \\S+ − \\S+ = (${amount})(?:, (refused|ignored|lost))?`]: (name, result, remark) => {
-      const { by, answer, hasFailed } = clockOf(name);
-      const recorded = answer?.reason && (answer.reason === 'panic' ? 'refused' : 'ignored');
-      return isNear(result, by, 1.5 * unitUs) && (remark === 'lost' ? hasFailed : remark === recorded);
-    },
+    'offset-sum': ({ node, us, roundTripUs }) =>
+      sampled.some((e) => e.of === node && e.offset === us && e.roundTrip === roundTripUs),
+    'own-offset-zero': () => Math.abs(voteUs) <= unitUs / 2,
+    'new-leader': isVote,
+    'group-time': isVote,
+    fits: ({ node, of }) => node === event.node && hasSample(of),
+    'line-result': ({ of, us }) => us === clockOf(of).offset,
+    'own-lines': () => sampled.length > 1,
+    'no-reading': ({ nodes }) => areSame(nodes, unread),
+    moves: ({ move, nodes }) => moves[move](nodes),
+    'adjustment-rule': isEachAdjustment,
+    'adjustment-key': isEachAdjustment,
+    average: ({ terms, us }) =>
+      terms.length === event.counted.length &&
+      event.counted.every(({ of, offset }, i) => isNear(terms[i], offset, of === event.node ? unitUs : unitUs / 2)) &&
+      isNear(us, event.average, unitUs),
+    'adjustment-sum': ({ node, averageUs, us, move }) =>
+      isNear(averageUs - us, clockOf(node).by, 1.5 * unitUs) &&
+      (move === 'lost' || move === 'open'
+        ? moves[move]([node])
+        : results.told([node]) === ['refused', 'ignored'].includes(move)) &&
+      (move === 'refused') === (clockOf(node).answer?.reason === 'panic'),
   };
   function expectPicture(picture) {
-    const where = `${title}${JSON.stringify(picture)} in ${run.context}`;
+    const where = `round ${event.round}: ${JSON.stringify(picture)} in ${run.context}`;
     for (const { label, text, toUs } of picture.rows ?? []) {
-      const { offset, isCounted, answer } = clockOf(label);
-      expect([isNear(plain(text).split(',')[0], offset, unitUs / 2), text.includes('left out')], where).toEqual([
-        true,
-        !isCounted,
-      ]);
+      const { offset, isCounted, answer } = clockNamed(label);
+      expect(isNear(amountIn(text), offset, unitUs / 2), where).toBe(true);
+      expect(text.includes('left out'), where).toBe(!isCounted);
       if (toUs !== undefined) expect(answer?.how, where).toBeDefined();
     }
     if (picture.kind !== 'groups') return void expect(picture.rows, where).toHaveLength(clocks.length);
@@ -241,17 +170,17 @@ function roundOracle(run, event, { untilUs, limits }) {
       where,
     ).toHaveLength(sampled.length);
     for (const { node, atUs, effect } of picture.diagram.marks) {
-      const { answer } = clockOf(cast.nameOf(node));
-      expect([atUs, isNear(plain(effect), answer.by, 1.5 * unitUs)], where).toEqual([answer.trueUs, true]);
+      const { answer } = clockOf(node);
+      expect([atUs, isNear(amountIn(effect), answer.by, 1.5 * unitUs)], where).toEqual([answer.trueUs, true]);
     }
     for (const [name, ...offset] of picture.diagram.lanes.map(({ label }) => plain(label).split(' ')))
-      if (offset.length > 0) expect(isNear(offset.join(' '), clockOf(name).offset, unitUs / 2), where).toBe(true);
+      if (offset.length > 0)
+        expect(isNear(amountIn(offset.join(' ')), clockNamed(name).offset, unitUs / 2), where).toBe(true);
   }
-  return { patterns, expectPicture };
+  return { givens, checks, expectPicture };
 }
 
 function exchangeOracle(run, event, picture) {
-  const [client, server] = [event.node, event.of].map(run.cast.nameOf);
   const [request, reply] = expectRecordedArrows(run, picture);
   expect([request?.name, reply?.name, reply?.message.attempt], run.context).toEqual([
     'REQUEST',
@@ -262,7 +191,7 @@ function exchangeOracle(run, event, picture) {
   const sample = own.findLast(({ kind, trueUs }) => kind === 'cristian.sampled' && trueUs === reply.endUs);
   const roundTripUs = sample.roundTrip;
   const byUs = reply.message.clock + roundTripUs / 2 - sample.clockUs;
-  const [t0, ts, t1] = picture.marks.map(({ text }) => microsecondsOf(plain(text).slice(5)));
+  const [t0, ts, t1] = picture.marks.map(({ text }) => amountIn(text));
   const errorsUs = [
     t1 - t0 - roundTripUs,
     ts - t1 - (reply.message.clock - sample.clockUs),
@@ -270,105 +199,113 @@ function exchangeOracle(run, event, picture) {
   ];
   expect(Math.max(...errorsUs.map((us) => Math.abs(us) % 1e6)), run.context).toBeLessThanOrEqual(10.001);
   const isLast = sample === own.findLast(({ kind }, i) => kind === 'cristian.sampled' && own[i + 1]?.reason !== 'slow');
-  const isRanked = (rank) =>
-    rank === 'last' ? isLast : rank === 'shortest' ? roundTripUs === event.roundTrip : event.samples === 1;
-  const subject = `(?:[Aa]n exchange|[Tt]he (shortest|last) of ${event.samples} exchanges)`;
-  const isDistance = (text, side) => isNear(text, side === 'behind' ? byUs : -byUs, 15);
-  const appeared = `${client} appeared to be (${amount}) (ahead of|behind) ${server}`;
-  const always = () => true;
-  const patterns = {
-    [`Cristian’s algorithm: ${subject}`]: isRanked,
-    [`${subject}: ${appeared}`]: (rank, ...rest) => isRanked(rank) && isDistance(...rest),
-    [`So ${appeared}`]: isDistance,
-    [`${client} reads its clock, T0, and sends REQUEST to ${server}`]: () => request.from === event.node,
-    [`${server} reads its clock, Ts, and sends that time in a REPLY`]: () => reply.from === event.of,
-    [`The REPLY arrives when ${client}’s clock shows T1|This gives the round-trip time, RTT`]: always,
-    [`${client} assumes that the REPLY took half the round trip`]: always,
-    [`The accuracy of one exchange is ±RTT / 2 = ±(${amount})`]: (text) => isNear(text, roundTripUs / 2, 5),
-    [`RTT = T1 − T0 = .* = (${amount})`]: (text) => isNear(text, roundTripUs, 10),
-    [`new time = Ts \\+ RTT / 2 = .* = (${amount})`]: (text) => isNear(text, ts + roundTripUs / 2, 5),
-    [`adjustment from this exchange = new time − T1 = .* = (${amount})`]: (text) => isNear(text, byUs, 15),
-    [`minus the unfinished slew = .* = (${amount})`]: (text) => {
-      const line = lineAt(run, event.node, sample.trueUs - 1);
-      const pendingUs = pendingAt(line, sample.trueUs);
-      return isNear(text, byUs - pendingUs, 2_000);
-    },
-    [`${client} adjusted its clock by (${amount})`]: (text) => isNear(text, event.by, 20 + roundTripUs / 1_000),
-    [`${client} does not rely on this result, but (fits a line|combines) .*`]: (method) =>
-      (method === 'combines') !== own.some((e) => e.kind === 'clock.fitted' && e.trueUs === event.trueUs),
-    [`It adjusted its clock by (${amount})`]: (text) => isNear(text, event.by, 5),
-    ...fitPatterns,
+  const isRanked = ({ rank, exchanges }) =>
+    exchanges === event.samples && (exchanges === 1 || (rank === 'last' ? isLast : roundTripUs === event.roundTrip));
+  const isDistance = (fact) => isNear(fact.byUs, byUs, 15);
+  const isFitted = own.some((e) => e.kind === 'clock.fitted' && e.trueUs === event.trueUs);
+  const checks = {
+    ...keys('reads-t1', 'assumes-half'),
+    ...fitChecks,
+    'exchange-title': isRanked,
+    'exchange-subject': isRanked,
+    distance: isDistance,
+    'distance-follows': isDistance,
+    'reads-t0': () => request.from === event.node,
+    'reads-ts': () => reply.from === event.of,
+    accuracy: (fact) => isNear(fact.roundTripUs, roundTripUs, 10),
+    'round-trip-sum': (fact) => isNear(fact.t0, t0, 0) && isNear(fact.t1, t1, 0),
+    'new-time-sum': (fact) => isNear(fact.ts, ts, 0) && isNear(fact.roundTripUs, roundTripUs, 10),
+    'exchange-sum': (fact) => isNear(fact.t1, t1, 0) && isNear(fact.newTimeUs - t1, byUs, 15),
+    'slew-sum': (fact) =>
+      isDistance(fact) &&
+      isNear(
+        fact.byUs - fact.slewUs,
+        byUs - pendingAt(lineAt(run, event.node, sample.trueUs - 1), sample.trueUs),
+        2_000,
+      ),
+    adjusted: (fact) => isNear(fact.byUs, event.by, 20 + roundTripUs / 1_000),
+    'fits-instead': () => isFitted,
+    'combines-instead': ({ exchanges }) => !isFitted && exchanges === event.samples,
+    'combined-adjustment': (fact) => fact.byUs === event.by,
+    'line-result': ({ us }) => us === event.by,
   };
-  return { patterns, expectPicture: (one) => expect(one.arrows).toEqual(picture.arrows) };
+  const givens = { node: event.node, server: event.of };
+  return { givens, checks, expectPicture: (one) => expect(one.arrows).toEqual(picture.arrows) };
 }
 
-/** A selection, an adoption or a program's adjustment. */
+/** A selection, an adoption, a refusal or a program's adjustment. */
 function adjustmentOracle(run, event, untilUs) {
-  const name = run.cast.nameOf(event.node);
-  const isBy = (text) => isNear(text, event.by, 5);
   const { truechimers = [], falsetickers = [] } = event;
-  function isReading(label, offset, bound, leftOut) {
+  function isReading({ of, us, boundUs, isLeftOut }) {
     const sample = run.history.findLast(
-      (e) =>
-        e.kind === 'marzullo.sampled' &&
-        e.node === event.node &&
-        e.trueUs <= event.trueUs &&
-        run.cast.nameOf(e.of) === label,
+      (e) => e.kind === 'marzullo.sampled' && e.node === event.node && e.trueUs <= event.trueUs && e.of === of,
     );
-    return (
-      isNear(offset, sample.offset, 5) &&
-      isNear(bound, sample.error, 5) &&
-      falsetickers.includes(sample.of) === Boolean(leftOut)
-    );
+    return us === sample.offset && boundUs === sample.error && falsetickers.includes(of) === isLeftOut;
   }
-  const patterns = {
-    'A reading with Marzullo’s algorithm|Each server’s clock lies within its band|\\w+ also allows for each server’s own error, .*':
-      () => event.kind === 'marzullo.selected',
-    [`These are the servers’ offsets from ${name}’s clock|The picture has the last messages to and from ${name}`]: () =>
-      true,
-    [`(?:A reading: )?${name} followed ${truechimers.length} of ${truechimers.length + falsetickers.length} servers and adjusted its clock by (${amount})`]:
-      isBy,
-    [`(\\w+): (${amount}) ±(${amount})(, left out)?`]: isReading,
-    [`${name} as the new time server`]: () => event.kind === 'cristian.read',
-    [`A new time server: ${name} moved its clock by (${amount}) to match the other members`]: isBy,
-    [`An adjustment by the program on ${name}`]: () => event.kind === 'program.adjusted',
-    [`An adjustment: ${name} moved its clock by (${amount})`]: isBy,
-    [`${name} adjusts its clock by (${amount})`]: isBy,
+  const checksByKind = {
+    'marzullo.selected': {
+      ...keys('selection-title', 'selection-subject', 'bands-key', 'server-errors-key', 'server-offsets'),
+      selected: ({ followed, servers }) =>
+        followed === truechimers.length && servers === followed + falsetickers.length,
+      'server-offset': isReading,
+    },
+    'cristian.read': keys('adoption-title', 'adoption-subject', 'adopted', 'last-messages-key'),
+    'program.adjusted': keys('program-title', 'program-subject', 'program-moved', 'last-messages-key'),
+    'marzullo.refused': keys('selection-subject', 'adjusted-none'),
+    'berkeley.round-refused': keys('round-subject', 'adjusted-none'),
+  };
+  const checks = {
+    ...checksByKind[event.kind],
+    'node-step': ({ nodes, step }) => areSame(nodes, [event.node]) && step.kind === 'adjusts' && step.byUs === event.by,
   };
   function expectPicture(picture) {
     expectRecordedArrows(run, picture, untilUs);
-    for (const { label, text } of picture.rows ?? []) expectTrueText(run, `${label}: ${text}`, patterns);
+    for (const row of picture.rows ?? []) {
+      const of = run.cast.nodes.find(({ name }) => name === row.label).id;
+      expect(isReading({ ...row, of }) && isNear(amountIn(row.text), row.us, 5), run.context).toBe(true);
+    }
   }
-  return { patterns, expectPicture };
+  const refusal = event.reason === undefined ? {} : { round: event.round, reason: event.reason };
+  return { givens: { node: event.node, byUs: event.by, ...refusal }, checks, expectPicture };
 }
 
 /** Checks a correction's explanation and story, and the figure of it that a convergence has. */
 export function expectTrueCorrection(run, correction, figure) {
   const { kind, node, trueUs } = correction.event;
   const event = run.history.find((e) => e.kind === kind && e.node === node && e.trueUs === trueUs);
-  const { subject, outcome, picture, working, key, story } = explainCorrection(correction, run.cast);
-  if (correction.kind === 'refusal')
-    return expect(outcome).toBe(`${run.cast.nameOf(node)} adjusted no clocks. Reason: ${event.reason}`);
-  const { patterns, expectPicture } =
+  const { subject, outcome, picture, messages, working, key, title, steps } = draftCorrection(correction, run.cast);
+  const { givens, checks, expectPicture } =
     correction.kind === 'round'
       ? roundOracle(run, event, correction)
       : correction.kind === 'exchange'
         ? exchangeOracle(run, event, picture)
         : adjustmentOracle(run, event, correction.untilUs);
-  const whole = { text: `${subject}: ${outcome}`, picture, working, note: key };
-  expectTrueText(run, story.title, patterns);
-  for (const step of [whole, ...story.steps, ...(figure ? [figure] : [])]) {
+  const whole = { text: [subject, outcome, title], picture, working, note: key };
+  for (const step of [whole, ...steps, ...(messages ? [messages] : [])]) {
     if (step.picture !== undefined && step.picture.dots === undefined) expectPicture(step.picture);
     const { groups = [], count } = step.picture ?? {};
     const { arrows = [] } =
       (count === undefined ? groups.find(({ label }) => label === 'ADJUST') : groups[count - 1]) ?? {};
-    const all = { ...patterns, ...arrowPatterns(run, arrows) };
-    for (const text of [step.text, step.note ?? '', ...(step.working ?? [])]) expectTrueText(run, text, all);
-    if (count !== undefined && arrows.some(({ outcome }) => outcome !== 'received'))
-      expect(step.text).toMatch(/messages? to /);
+    const facts = [...step.text, ...(step.note ?? []), ...(step.working ?? [])];
+    expectTrueFacts(facts, { ...checks, ...arrowChecks(arrows) }, run.context);
+    const isGiven = (fact) => Object.entries(givens).every(([field, value]) => (fact[field] ?? value) === value);
+    expect(
+      facts.filter((fact) => !isGiven(fact)),
+      run.context,
+    ).toEqual([]);
+    if (count !== undefined && arrows.some((arrow) => arrow.outcome !== 'received'))
+      expect(step.text.map((fact) => fact.kind)).toContain('not-arrived');
   }
+  const told = explainCorrection(correction, run.cast);
+  if (figure !== undefined)
+    expect(figure, run.context).toEqual({
+      text: `${told.subject}: ${told.outcome}.`,
+      picture: messages?.picture ?? picture,
+      working: told.messages?.working ?? told.working,
+      note: [told.key, told.messages?.note ?? []].flat().join(' '),
+    });
   expectTrueArithmetic({
-    steps: story.steps.map((step) => ({
+    steps: told.story.steps.map((step) => ({
       ...step,
       working: step.working?.map((line) => line.replace(/, [a-z]+$/, '')),
     })),
@@ -438,80 +375,63 @@ export function expectTrueConvergence(run, convergence) {
     role === 'ledger' ? [] : history.find(({ kind, node }) => kind === 'clock.line' && node === id).errorUs,
   );
   /** Each end of a spread is rounded to a millisecond, and the spread to three digits. */
-  const isSpread = (text, us) => isNear(text, us, 1_000 + us / 200);
-  const apart = `(${span}) apart`;
-  const occasions = {
-    'after a scramble': () => unique(stepped).length > 1,
-    'after (\\w+)’s clock jumped': (name) => areNamed(run, name, stepped),
-    [`when (${names}) came back`]: (text) =>
-      text.split(/, | and /).every((name) => returned.some(({ node }) => cast.nameOf(node) === name)),
-    'when the network was healed': () =>
+  const isSpread = (us, trueUs) => isNear(us, trueUs, 1_000 + trueUs / 200);
+  const peakUs = Math.max(...samples.map(({ atUs }) => spreadAt(atUs)));
+  const lastCut = history.findLast((e) => ['partition', 'heal'].includes(e.verb) && e.trueUs <= apartUs - 2e5);
+  const moved =
+    (holds) =>
+    ({ us }) =>
+      isSpread(us, peakUs) && holds();
+  const were =
+    (holds) =>
+    ({ us, nodes }) =>
+      isSpread(us, spreadAt(firstUs)) && holds(nodes);
+  const spreads = {
+    start: (spread) =>
+      isSpread(spread.us, spreadOf(firstErrorsUs)) && (spread.peakUs === null || isSpread(spread.peakUs, peakUs)),
+    drift: moved(() => true),
+    stop: moved(() => switchAt(apartUs).sync === 'off'),
+    partition: moved(() => lastCut?.verb === 'partition'),
+    scramble: were(() => unique(stepped).length > 1),
+    jump: were((nodes) => nodes.length === 1 && areSame(nodes, stepped)),
+    restart: were((nodes) => nodes.every((id) => returned.some(({ node }) => node === id))),
+    heal: were(() =>
       run.edits.some((edit) => {
         const [, at, lasts = '0s'] = /^(\S+) (?:heal|lose \S+ \S+ (\S+).*)$/.exec(edit) ?? [];
-        const timeOf = (text) => microsecondsOf(text.replace(/m?s/, ' $&'));
-        return at !== undefined && Math.abs(timeOf(at) + timeOf(lasts) - fromUs) < 1e5;
+        return at !== undefined && Math.abs(amountIn(at) + amountIn(lasts) - fromUs) < 1e5;
       }),
-    'when the synchronisation was resumed': () => switchAt(fromUs - 1).sync === 'off' && switchAt(fromUs).sync === 'on',
-    'when a frozen clock ran again': () => happened(({ fault }) => fault === 'thaw').length > 0,
-  };
-  const beginnings = {
-    [`The clocks started ${apart}`]: (text) => isSpread(text, spreadOf(firstErrorsUs)),
-    [`The clocks started ${apart} and moved up to ${apart}`]: (first, peak) =>
-      isSpread(first, spreadOf(firstErrorsUs)) &&
-      isSpread(peak, Math.max(...samples.map(({ atUs }) => spreadAt(atUs)))),
-    [`The clocks moved up to (${span}) apart(?: (while the synchronisation was stopped|during the partition))?`]: (
-      text,
-      when,
-    ) => {
-      const lastCut = history.findLast((e) => ['partition', 'heal'].includes(e.verb) && e.trueUs <= apartUs - 2e5);
-      const holds = when?.startsWith('while') ? switchAt(apartUs).sync === 'off' : lastCut?.verb === 'partition';
-      return isSpread(text, Math.max(...samples.map(({ atUs }) => spreadAt(atUs)))) && (when === undefined || holds);
-    },
-    ...Object.fromEntries(
-      Object.entries(occasions).map(([occasion, check]) => [
-        `The clocks were ${apart} ${occasion}`,
-        (text, ...rest) => isSpread(text, spreadAt(firstUs)) && check(...rest),
-      ]),
     ),
+    resumption: were(() => switchAt(fromUs - 1).sync === 'off' && switchAt(fromUs).sync === 'on'),
+    thaw: were(() => happened(({ fault }) => fault === 'thaw').length > 0),
   };
   const next = run.journal.episodes.find((one) => one.kind === 'convergence' && one.id > convergence.id);
-  function isTogether(subject, limit) {
-    const hasLostClock = [...errorsAt(run, togetherUs - 1e5).keys()].some((id) => !errorsAt(run, togetherUs).has(id));
+  function isTogether({ withinUs, hasLostClock }) {
+    const hasStopped = [...errorsAt(run, togetherUs - 1e5).keys()].some((id) => !errorsAt(run, togetherUs).has(id));
     const wasApart = Math.max(...[1e5, 2e5].map((us) => spreadAt(Math.max(firstUs, togetherUs - us)))) > inSyncUs - 1;
     // A switch to a longer period can bring the clocks within their limit.
     const isFirst = spreadAt(togetherUs) <= inSyncUs + 1 && (wasApart || limitsAt(run, fromUs).inSyncUs < inSyncUs);
-    return isFirst && isNear(limit, inSyncUs, inSyncUs / 200) && (subject !== 'they' || !hasLostClock);
+    return isFirst && withinUs === inSyncUs && (hasLostClock || !hasStopped);
   }
-  const within = `(they|those that still ran) were within (${span})`;
+  function areCounted(rounds) {
+    const counted = countRounds(run, convergence);
+    if (rounds === null) return counted === undefined;
+    const lateUs = rounds.us - (togetherUs - counted.firstUs);
+    return counted.unit === rounds.unit && counted.count === rounds.count && lateUs > -1 && lateUs <= 1e5;
+  }
   const endings = {
-    [`${within} after (\\d+) (round|reading)s? \\((${span}) from (that|the first) \\4\\)`]: (
-      subject,
-      limit,
-      count,
-      unit,
-      time,
-      which,
-    ) => {
-      const counted = countRounds(run, convergence);
-      const lateUs = microsecondsOf(time) - (togetherUs - counted.firstUs);
-      const isCounted =
-        counted.unit === unit && counted.count === Number(count) && (which === 'that') === (count === '1');
-      return isTogether(subject, limit) && isCounted && lateUs > -1 && lateUs <= 1e5;
-    },
-    [`later ${within}`]: (subject, limit) => isTogether(subject, limit) && countRounds(run, convergence) === undefined,
-    'they do not agree yet': () => next === undefined && spreadAt(samples.at(-1).atUs) > inSyncUs - 1,
-    'they were still apart at the next change': () =>
+    together: (ending) => isTogether(ending) && areCounted(ending.rounds),
+    open: () => next === undefined && spreadAt(samples.at(-1).atUs) > inSyncUs - 1,
+    interrupted: () =>
       spreadAt(Math.floor((next.fromUs - 1) / 1e5) * 1e5) > inSyncUs - 1 || next.fromUs - firstUs < 1e5,
   };
-  function expectTrueHeadline(text) {
-    const [beginning, ending = ''] = text.split('; ');
-    expectTrueText(run, beginning, beginnings);
-    expectTrueText(run, ending, endings);
-  }
+  const checks = {
+    convergence: ({ spread, ending }) =>
+      spreads[spread.kind](spread) && (ending === null || endings[ending.kind](ending)),
+  };
 
-  expectTrueHeadline(convergenceTeller.headline(convergence, cast));
   const [chart, ...figures] = convergenceTeller.figures(convergence, cast, 760);
-  expectTrueHeadline(chart.text);
+  const [summary] = expectTrueStep(run, chart, checks, where);
+  expect(convergenceTeller.headline(convergence, cast), where).toBe(describeFact(summary, cast.nameOf));
   for (const { name, label } of chart.picture.lines.filter((line) => line.label !== undefined)) {
     const column = cast.nodes.findIndex((node) => node.name === name);
     const { id } = cast.nodes[column];
@@ -521,15 +441,13 @@ export function expectTrueConvergence(run, convergence) {
     }
     const { atUs } = samples.find(({ errorsUs }) => errorsUs[column] !== null);
     const us = errorAt(lineAt(run, id, atUs), atUs);
-    expect(isNear(plain(label).replace(`${name} was `, ''), us, 500 + Math.abs(us) / 200), `${label} of ${where}`).toBe(
-      true,
-    );
+    expect(isNear(amountIn(label.slice(name.length)), us, 500 + Math.abs(us) / 200), `${label} of ${where}`).toBe(true);
   }
   expect(figures, where).toHaveLength(corrections.length);
   for (const [i, correction] of corrections.entries()) expectTrueCorrection(run, correction, figures[i]);
   const { steps } = convergenceTeller.story(convergence, cast, 1_300);
   const isOverTime = ({ picture }) => picture.kind === 'chart' && picture.dots === undefined;
-  for (const { text } of steps.filter(isOverTime)) expectTrueHeadline(text);
+  for (const step of steps.filter(isOverTime)) expectTrueStep(run, step, checks, where);
   expect(steps.filter((step) => !isOverTime(step))).toEqual(
     corrections.flatMap((one) => explainCorrection(one, cast).story.steps),
   );

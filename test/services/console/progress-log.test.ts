@@ -2,6 +2,7 @@
 import pino from 'pino';
 import { expect, it } from 'vitest';
 import { progressLogger } from '../../../services/console/progress-log.ts';
+import { describeLastResult } from '../../../shared/monitor/sentences/election.ts';
 import { nodeView, stateView } from '../../helpers/unit/frames.ts';
 
 const url = 'http://127.0.0.1:8080/#token=secret';
@@ -15,11 +16,12 @@ const afterElection = (beganUs, leader) => ({
     last: {
       algorithm: 'bully',
       leader,
+      winners: leader === null ? [] : [leader],
       term: '2.2.7',
       beganUs,
       durationUs: 112_000,
+      sent: 5,
       delivered: 4,
-      messages: { a: { attempted: 3 }, b: { attempted: 2 } },
     },
   },
 });
@@ -78,18 +80,13 @@ it('does not call a paused or a starting node down', () => {
   expect(at(20_000, withKmc('starting'))).toEqual([`${status}; kmc is starting`]);
 });
 
+const resultLine = ({ elections }, subject = 'election (Bully)') => `${subject}: ${describeLastResult(elections.last)}`;
+
 it('logs each election once', () => {
   const at = start(url);
+  const [won, open] = [afterElection(5, 'mit'), afterElection(9, null)];
   at(0, healthy);
-  expect(at(1, afterElection(5, 'mit'))).toEqual([
-    'mit won the bully election (term 2); it took 112 ms and 5 messages',
-    '4 of these messages were delivered',
-  ]);
-  expect(at(2, afterElection(5, 'mit'))).toEqual([]);
-  expect(at(3, afterElection(9, null))).toEqual([
-    'the bully election had no winner; it took 112 ms and 5 messages',
-    '4 of these messages were delivered',
-  ]);
+  expect([at(1, won), at(2, won), at(3, open)]).toEqual([[resultLine(won)], [], [resultLine(open)]]);
 });
 
 it('corrects the count of an election when a paused node gets its message', () => {
@@ -97,14 +94,14 @@ it('corrects the count of an election when a paused node gets its message', () =
   const before = afterElection(5, 'mit');
   const after = { ...before, elections: { last: { ...before.elections.last, delivered: 5 } } };
   at(0, before);
-  expect([at(1, after), at(2, after)]).toEqual([['a message of that election arrived late, so 5 were delivered'], []]);
+  expect([at(1, after), at(2, after)]).toEqual([[resultLine(after, 'the same election, after a late message')], []]);
 });
 
 it('logs an election again if a paused candidate wins it late', () => {
   const at = start(url);
+  const [open, won] = [afterElection(5, null), afterElection(5, 'mit')];
   at(0, healthy);
-  expect(at(1, afterElection(5, null))[0]).toContain('had no winner');
-  expect(at(2, afterElection(5, 'mit'))[0]).toContain('mit won');
+  expect([at(1, open), at(2, won)]).toEqual([[resultLine(open)], [resultLine(won)]]);
 });
 
 it('repeats the URL every minute, unless a launcher shows it', () => {

@@ -6,10 +6,10 @@
 
 import type { Command } from 'commander';
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
-import { termNumberOf } from '../../../../shared/core/protocol.ts';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ElectionView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { describeLastElection } from '../../../../shared/monitor/sentences/election.ts';
 import { areSynchronised } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { settingOf } from '../../../common/config/variables.ts';
 import { webUiUrl } from '../../../console/report.ts';
@@ -150,14 +150,10 @@ export function summariseVerdicts(verdicts: readonly Verdict[]): readonly string
   ];
 }
 
-function describeElection(
-  { initiators, leader, term, durationUs, delivered, expected }: ElectionView,
-  oldLeader: string,
-): string {
-  const theory =
-    expected.most === expected.least ? `${expected.least}` : `${expected.least} to ${expected.most ?? 'any number'}`;
-  const initiatorNames = new Intl.ListFormat('en-GB').format(initiators);
-  return `${initiatorNames} suspected ${oldLeader} and started an election. ${leader} won it (term ${termNumberOf(term)}) in ${formatIfKnown(durationUs)}, with ${delivered} messages; theory predicts ${theory}.`;
+function describeElection(election: ElectionView, oldLeader: string): string {
+  const { least, most } = election.expected;
+  const theory = most === least ? `${least}` : `${least} to ${most ?? 'any number'}`;
+  return `${oldLeader} was suspected, so ${describeLastElection(election)}. Theory predicts ${theory} delivered messages.`;
 }
 
 /** A member that starts late may still take over, so all members must be up. */

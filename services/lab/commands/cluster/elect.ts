@@ -1,10 +1,8 @@
 /** `lockstep elect`: makes a member start an election, even if the leader is healthy, and prints the winner. */
 
 import type { Command } from 'commander';
-import { termNumberOf } from '../../../../shared/core/protocol.ts';
-import { describeDuration } from '../../../../shared/core/text/duration.ts';
-import { pluralise } from '../../../../shared/core/text/plural.ts';
-import type { ElectionView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { describeLastElection } from '../../../../shared/monitor/sentences/election.ts';
 import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';
@@ -66,14 +64,12 @@ async function elect(console: ConsoleEndpoint, from: string | undefined): Promis
       leader: election.leader,
       term: election.term,
       tookUs: election.durationUs,
+      sent: election.sent,
       delivered: election.delivered,
     },
-    text: `${initiator} started an election: ${formatWinner(election)}`,
+    text: describeLastElection({ ...election, initiators: [initiator] }),
   };
 }
-
-const formatWinner = ({ leader, term, durationUs, delivered }: ElectionView): string =>
-  `${leader} leads (term ${termNumberOf(term)}), after ${describeDuration(durationUs)} and ${pluralise(delivered, 'message')}`;
 
 /** Returns the member named by `from`, or else the running member with the lowest id. */
 export function chooseInitiator({ nodes }: Pick<StateView, 'nodes'>, from: string | undefined): string {

@@ -1,17 +1,16 @@
 /** The charts of the journal's clock samples. Times are in microseconds of true time. */
 
-import { formatAll } from '../../../core/text/plural.ts';
 import { niceStep } from '../../../simulation/diagram/scale.ts';
 import type { Change, ClockSample, ClockStart, Convergence, JournalPart } from '../../journal/episodes.ts';
 import { describeChange, isEmptySwitch } from '../../sentences/changes.ts';
+import type { Fact } from '../../sentences/facts.ts';
+import { formatOffset } from '../../sentences/format.ts';
 import type { ChartLabel, ChartLine, ChartPicture } from '../pictures.ts';
 import type { Cast } from '../story.ts';
-import { formatOffset } from './draw-chart.ts';
 
 export const offsetTitle = 'offset from true time';
 /** The chart of a run always has room for a clock that comes back this far beyond the others. */
 const minMarginUs = 500_000;
-const maxOmissions = 5;
 /** The sentences of these changes leave no room for the marks beside them. */
 const shortLabels: Partial<Record<Change['kind'], string>> = { partitioned: 'partition', healed: 'heal' };
 
@@ -77,8 +76,8 @@ export function samplesOfRun({ curve, episodes }: JournalPart): readonly ClockSa
 function omitFarReturns(
   all: readonly ClockSample[],
   episodes: JournalPart['episodes'],
-  { nodes, nameOf }: Cast,
-): { readonly samples: readonly ClockSample[]; readonly omissions: readonly string[] } {
+  { nodes }: Cast,
+): { readonly samples: readonly ClockSample[]; readonly omissions: readonly Fact[] } {
   const returns = episodes
     .filter((one) => one.kind === 'convergence')
     .filter(({ origin }) => origin === 'restart' || origin === 'join');
@@ -97,25 +96,24 @@ function omitFarReturns(
   const far = returns.flatMap(({ nodes: ids, samples: [first] }) =>
     ids.flatMap((id) => {
       const us = first?.errorsUs[nodes.findIndex((node) => node.id === id)] ?? null;
-      return isFar(us) ? `${nameOf(id)} at ${formatOffset(us)}` : [];
+      return isFar(us) ? { node: id, us } : [];
     }),
   );
-  const listed = far.length > maxOmissions ? [...far.slice(0, maxOmissions), `${far.length - maxOmissions} more`] : far;
   return {
     samples:
       far.length === 0
         ? all
         : all.map(({ atUs, errorsUs }) => ({ atUs, errorsUs: errorsUs.map((us) => (isFar(us) ? null : us)) })),
-    omissions: far.length === 0 ? [] : [`Clocks that came back outside the chart: ${formatAll(listed)}.`],
+    omissions: far.length === 0 ? [] : [{ kind: 'far-returns', clocks: far }],
   };
 }
 
-/** Returns `undefined` if no clock has run yet. `omissions` are sentences about what the chart leaves out. */
+/** Returns `undefined` if no clock has run yet. `omissions` say what the chart leaves out. */
 export function chartOfRun(
   journal: JournalPart,
   cast: Cast,
   startUs = 0,
-): (ChartPicture & { readonly omissions: readonly string[] }) | undefined {
+): (ChartPicture & { readonly omissions: readonly Fact[] }) | undefined {
   const { samples, omissions } = omitFarReturns(samplesOfRun(journal), journal.episodes, cast);
   const changes = journal.changes.filter((change, i) => (change.kind !== 'started' || i > 0) && !isEmptySwitch(change));
   const { starts = [] } = journal.episodes.find((episode) => episode.kind === 'convergence') ?? {};

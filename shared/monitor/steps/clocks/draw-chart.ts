@@ -1,6 +1,5 @@
 /** Draws a chart of the clocks as a whole SVG document, for the page and for a report. Lengths are in pixels. */
 
-import { roundDuration } from '../../../core/text/duration.ts';
 import { spreadOf } from '../../../runtime/clock-agreement.ts';
 import { type Box, createLabelPlacer, crosses, textWidth } from '../../../simulation/diagram/labels.ts';
 import { type Attributes, element, escapeXml } from '../../../simulation/diagram/markup.ts';
@@ -8,7 +7,7 @@ import { lightPalette } from '../../../simulation/diagram/palette.ts';
 import { niceStep } from '../../../simulation/diagram/scale.ts';
 import type { Palette } from '../../../simulation/diagram/shapes.ts';
 import { formatterFor } from '../../sentences/arithmetic.ts';
-import { formatTimeSpan } from '../../sentences/format.ts';
+import { formatOffset, roundOffset } from '../../sentences/format.ts';
 import type { ChartLabel, ChartLine, ChartPicture } from '../pictures.ts';
 
 export interface ChartStyle {
@@ -29,13 +28,6 @@ const minRangeUs = 20_000;
 const minDotsRangeUs = 100;
 /** With more turns in a line, all lines are drawn thin. */
 const maxTurns = 16;
-/** From this size on, an offset is rounded to whole milliseconds. */
-const minWholeMsUs = 10_000;
-
-/** The labels have no room for the decimals of a table's column. */
-export const roundOffset = (us: number): number =>
-  roundDuration(Math.abs(us) < minWholeMsUs ? us : Math.round(us / 1_000) * 1_000);
-export const formatOffset = (us: number): string => `${us < 0 ? '−' : '+'}${formatTimeSpan(roundOffset(us))}`;
 
 export const widthOf = (texts: readonly string[]): number =>
   Math.max(0, ...texts.map((text) => textWidth(text, fontSize)));

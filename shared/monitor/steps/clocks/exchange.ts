@@ -1,28 +1,29 @@
 /** The exchange that counts in a reading of Cristian's algorithm: first the textbook's arithmetic, then what the node did. */
 
-import { formatterFor, noteMinutes } from '../../sentences/arithmetic.ts';
+import { fineUnitUs, formatterFor } from '../../sentences/arithmetic.ts';
+import type { Fact } from '../../sentences/facts.ts';
 import { arrowOf } from '../arrows.ts';
 import { type DiagramPicture, markAt } from '../pictures.ts';
-import type { Cast, StoryStep } from '../story.ts';
-import { type CorrectionOf, type Explanation, lanesOf } from './explanation.ts';
-import { describeExchanges, describeResult, drawFit } from './fit.ts';
+import type { Cast, Draft } from '../story.ts';
+import { type CorrectionOf, type ExplanationDraft, lanesOf } from './explanation.ts';
+import { draftFit } from './fit.ts';
 
 const maxRoundingUs = 20;
 /** The unfinished slew is inferred. With a fitted line, the rate correction blurs it, so a small one is left out. */
 const fittedSlew = { minUs: 5_000, unitUs: 1_000, maxBlurUs: 2_500 };
 
-export function explainExchange(correction: CorrectionOf<'exchange'>, cast: Cast): Explanation {
+export function draftExchange(correction: CorrectionOf<'exchange'>, cast: Cast): ExplanationDraft {
   const { event, sample, rank, aloneUs, later, fit, messages, absences, limits } = correction;
-  const client = cast.nameOf(event.node);
-  const server = cast.nameOf(sample.of);
-  const { round, number, operand, ms, signed } = formatterFor(10);
+  const { node, samples: exchanges } = event;
+  const server = sample.of;
+  const { round, ms } = formatterFor(fineUnitUs);
   const roundTripUs = 2 * round(sample.roundTrip / 2);
   // Readings count from a whole second, because those of a real cluster have too many digits.
   const originUs = Math.floor(Math.min(Number(sample.clockUs) - roundTripUs, sample.server) / 1e6) * 1e6;
   const t1 = round(Number(sample.clockUs) - originUs);
-  const t = round(sample.server - originUs);
+  const ts = round(sample.server - originUs);
   const t0 = t1 - roundTripUs;
-  const newTimeUs = t + roundTripUs / 2;
+  const newTimeUs = ts + roundTripUs / 2;
   const textbookUs = newTimeUs - t1;
 
   // The paper's formula also allows for drift during the round trip. With large drifts, a client leaves that out.
@@ -38,12 +39,11 @@ export function explainExchange(correction: CorrectionOf<'exchange'>, cast: Cast
       : Math.abs(restUs) > fittedSlew.minUs && blurUs <= fittedSlew.maxBlurUs;
   const slewUs = !isSlewing ? 0 : fit === undefined ? restUs : formatterFor(fittedSlew.unitUs).round(restUs);
   const resultUs = textbookUs - slewUs;
-  const slewLine = `minus the unfinished slew = ${number(textbookUs)} − ${operand(slewUs)} = ${signed(resultUs)}`;
-  const working = [
-    `RTT = T1 − T0 = ${number(t1)} − ${number(t0)} = ${ms(roundTripUs)}`,
-    `new time = Ts + RTT / 2 = ${number(t)} + ${number(roundTripUs)} / 2 = ${ms(newTimeUs)}`,
-    `adjustment from this exchange = new time − T1 = ${number(newTimeUs)} − ${number(t1)} = ${signed(textbookUs)}`,
-    ...(slewUs === 0 ? [] : [slewLine]),
+  const working: readonly Fact[] = [
+    { kind: 'round-trip-sum', t0, t1 },
+    { kind: 'new-time-sum', ts, roundTripUs },
+    { kind: 'exchange-sum', newTimeUs, t1 },
+    ...(slewUs === 0 ? [] : [{ kind: 'slew-sum', byUs: textbookUs, slewUs } as const]),
   ];
 
   // A page may lack the messages. The three readings then only keep their order.
@@ -56,53 +56,37 @@ export function explainExchange(correction: CorrectionOf<'exchange'>, cast: Cast
     arrows: request && reply ? [request, reply] : [],
     marks: [
       markAt(event.node, sentUs, `T0 = ${ms(t0)}`),
-      markAt(sample.of, servedUs, `Ts = ${ms(t)}`),
+      markAt(sample.of, servedUs, `Ts = ${ms(ts)}`),
       markAt(event.node, reply?.endUs ?? sample.trueUs, `T1 = ${ms(t1)}`),
     ],
     bars: [],
   };
-  const subject = event.samples === 1 ? 'An exchange' : `The ${rank} of ${event.samples} exchanges`;
-  const distance = `${ms(Math.abs(textbookUs))}${noteMinutes(textbookUs)}`;
-  const outcome = `${client} appeared to be ${distance} ${textbookUs < 0 ? 'ahead of' : 'behind'} ${server}`;
-  const key = `The accuracy of one exchange is ±RTT / 2 = ±${ms(roundTripUs / 2)}.`;
+  const distance = { node, server, byUs: textbookUs };
+  const accuracy: Fact = { kind: 'accuracy', roundTripUs };
 
   // The result of several exchanges never stands beside the formula, which does not give it.
   const isAlone = fit === undefined && Math.abs(event.by - resultUs) <= toleranceUs;
-  const adjusted = `adjusted its clock by ${signed(isAlone ? resultUs : event.by)}`;
-  const method = fit ? `fits a line to ${describeExchanges(fit)}` : `combines its ${event.samples} exchanges`;
-  const combines = `${client} does not rely on this result, but ${method}.`;
-  const value = { name: 'adjustment', us: event.by, text: signed(event.by) };
-  const last: StoryStep = fit
-    ? {
-        text: `${combines} ${describeResult(fit, 'its adjustment', value.text)}`,
-        ...drawFit(fit, value, cast, fit.readings.length - 1 - later),
-      }
-    : { text: isAlone ? `${client} ${adjusted}.` : `${combines} It ${adjusted}.`, picture };
-  const steps: readonly StoryStep[] = [
-    {
-      text: `${client} reads its clock, T0, and sends REQUEST to ${server}.`,
-      picture: { ...picture, untilUs: sentUs },
-    },
-    {
-      text: `${server} reads its clock, Ts, and sends that time in a REPLY.`,
-      picture: { ...picture, untilUs: servedUs },
-    },
-    {
-      text: `The REPLY arrives when ${client}’s clock shows T1. This gives the round-trip time, RTT.`,
-      picture,
-      working: working.slice(0, 1),
-    },
-    {
-      text: `${client} assumes that the REPLY took half the round trip. ${key}`,
-      picture,
-      working: working.slice(1, 2),
-    },
-    { text: `So ${outcome}.`, picture, working: working.slice(2) },
-    last,
-  ];
-  const story = { title: `Cristian’s algorithm: ${subject.toLowerCase()}`, steps };
-  const whole = { subject, outcome, picture, story };
-  return isAlone
-    ? { ...whole, working: [...working, `${client} ${adjusted}`], key }
-    : { ...whole, working, key: `${key} ${combines}` };
+  const adjusted: Fact = { kind: 'adjusted', node, byUs: resultUs };
+  const instead: Fact = fit
+    ? { kind: 'fits-instead', node, exchanges: fit.exchanges }
+    : { kind: 'combines-instead', node, exchanges };
+  const last: Draft = fit
+    ? draftFit(instead, fit, { us: event.by, unitUs: fineUnitUs }, cast, fit.readings.length - 1 - later)
+    : { text: isAlone ? [adjusted] : [instead, { kind: 'combined-adjustment', byUs: event.by }], picture };
+  return {
+    subject: { kind: 'exchange-subject', rank, exchanges },
+    outcome: { kind: 'distance', ...distance },
+    picture,
+    working: isAlone ? [...working, adjusted] : working,
+    key: isAlone ? [accuracy] : [accuracy, instead],
+    title: { kind: 'exchange-title', rank, exchanges },
+    steps: [
+      { text: [{ kind: 'reads-t0', node, server }], picture: { ...picture, untilUs: sentUs } },
+      { text: [{ kind: 'reads-ts', server }], picture: { ...picture, untilUs: servedUs } },
+      { text: [{ kind: 'reads-t1', node }], picture, working: working.slice(0, 1) },
+      { text: [{ kind: 'assumes-half', node }, accuracy], picture, working: working.slice(1, 2) },
+      { text: [{ kind: 'distance-follows', ...distance }], picture, working: working.slice(2) },
+      last,
+    ],
+  };
 }

@@ -3,99 +3,111 @@
 import { stepsFor } from '../../../simulation/diagram/in-groups.ts';
 import type { Mark } from '../../../simulation/diagram/types.ts';
 import type { Correction } from '../../journal/episodes.ts';
-import { formatterFor } from '../../sentences/arithmetic.ts';
-import { arrowOf, describeStep } from '../arrows.ts';
+import { fineUnitUs, formatterFor } from '../../sentences/arithmetic.ts';
+import { describeFact, describeFacts, type Fact } from '../../sentences/facts.ts';
+import { arrowOf, factsOf, labelled } from '../arrows.ts';
 import { pageOf } from '../pages.ts';
-import { markAt, type OffsetPicture } from '../pictures.ts';
-import type { Cast, StoryStep } from '../story.ts';
-import { explainExchange } from './exchange.ts';
-import { type CorrectionOf, type Explanation, lanesOf } from './explanation.ts';
-import { explainRound } from './round.ts';
+import type { OffsetPicture } from '../pictures.ts';
+import { type Cast, type Draft, wordDraft } from '../story.ts';
+import { draftExchange } from './exchange.ts';
+import { type CorrectionOf, type Explanation, type ExplanationDraft, lanesOf } from './explanation.ts';
+import { draftRound } from './round.ts';
 
-const { ms, signed } = formatterFor(10);
+const { ms, signed } = formatterFor(fineUnitUs);
 
 /** The messages of a node, one group in each step, and its adjustment. */
-function tellMessages(
-  correction: CorrectionOf<'selection' | 'program' | 'adoption'>,
-  cast: Cast,
-): readonly StoryStep[] {
+function draftMessages(correction: CorrectionOf<'selection' | 'program' | 'adoption'>, cast: Cast): readonly Draft[] {
   const { event, messages, absences, untilUs } = correction;
   const arrows = messages.map((message) => arrowOf(message, absences, undefined, untilUs));
-  const predicate = `adjusts its clock by ${signed(event.by)}`;
-  const mark: Mark = { ...markAt(event.node, event.trueUs, signed(event.by)), predicates: [predicate, predicate] };
+  const mark: Mark = {
+    node: event.node,
+    atUs: event.trueUs,
+    kind: 'step',
+    ...labelled({ kind: 'adjusts', byUs: event.by }),
+  };
   const lanes = lanesOf(cast, [event.node, ...arrows.flatMap(({ from, to }) => [from, to])]);
   const diagram = { lanes, arrows, marks: [mark], bars: [] };
   const groups = stepsFor(diagram, 0, 1);
   return groups.map((group, i) => ({
-    text: describeStep(group, cast.nameOf),
+    text: factsOf(group),
     picture: pageOf({ diagram, groups }, i + 1),
   }));
 }
 
 /** The last picture of the steps, with no group faint. */
-function wholeOf(steps: readonly StoryStep[]): Explanation['messages'] {
+function wholeOf(steps: readonly Draft[]): Draft | undefined {
   const picture = steps.at(-1)?.picture;
   return picture?.kind === 'groups'
-    ? { picture: { kind: 'groups', diagram: picture.diagram, groups: picture.groups } }
+    ? { text: [], picture: { kind: 'groups', diagram: picture.diagram, groups: picture.groups } }
     : undefined;
 }
 
-function explainSelection(correction: CorrectionOf<'selection'>, cast: Cast): Explanation {
-  const { event, samples } = correction;
-  const client = cast.nameOf(event.node);
-  const rows = samples
+function draftSelection(correction: CorrectionOf<'selection'>, cast: Cast): ExplanationDraft {
+  const { node, by: byUs, truechimers } = correction.event;
+  const offsets = correction.samples
     .toSorted((a, b) => a.of - b.of)
-    .flatMap(({ of, offset: us, error: boundUs }) => {
-      const isLeftOut = !event.truechimers.includes(of);
-      const text = `${signed(us)} ±${ms(boundUs)}${isLeftOut ? ', left out' : ''}`;
-      return lanesOf(cast, [of]).map(({ label, hue }) => ({ label, hue, us, text, boundUs, isLeftOut }));
-    });
-  const readings: OffsetPicture = { kind: 'offsets', reference: `${client}’s clock`, rows };
-  const picture = { ...readings, mean: { us: event.by, text: signed(event.by) } };
-  const outcome = `${client} followed ${event.truechimers.length} of ${rows.length} servers and adjusted its clock by ${signed(event.by)}`;
-  const key = 'Each server’s clock lies within its band.';
+    .map(({ of, offset: us, error: boundUs }) => ({ of, us, boundUs, isLeftOut: !truechimers.includes(of) }));
+  const rows = offsets.flatMap(({ of, ...row }) => {
+    const text = `${signed(row.us)} ±${ms(row.boundUs)}${row.isLeftOut ? ', left out' : ''}`;
+    return lanesOf(cast, [of]).map(({ label, hue }) => ({ ...row, label, hue, text }));
+  });
+  const readings: OffsetPicture = { kind: 'offsets', reference: `${cast.nameOf(node)}’s clock`, rows };
+  const picture = { ...readings, mean: { us: byUs, text: signed(byUs) } };
+  const outcome: Fact = { kind: 'selected', node, followed: truechimers.length, servers: rows.length, byUs };
   // No event has the servers’ own bounds.
-  const widening = `${client} also allows for each server’s own error, which the bands do not show.`;
-  const messages = tellMessages(correction, cast);
-  const steps = [
-    ...messages.filter(
-      ({ picture: one }) => one.kind === 'groups' && one.groups[Number(one.count) - 1]?.kind === 'send',
-    ),
-    { text: `These are the servers’ offsets from ${client}’s clock. ${key}`, picture: readings },
-    { text: `${outcome}.`, picture, note: widening },
-  ];
-  const story = { title: 'A reading with Marzullo’s algorithm', steps };
-  const working = rows.map(({ label, text }) => `${label}: ${text}`);
+  const widening: Fact = { kind: 'server-errors-key', node };
+  const messages = draftMessages(correction, cast);
   return {
-    subject: 'A reading',
+    subject: { kind: 'selection-subject' },
     outcome,
     picture,
     messages: wholeOf(messages),
-    working,
-    key: `${key} ${widening}`,
-    story,
+    working: offsets.map((offset) => ({ kind: 'server-offset', ...offset })),
+    key: [{ kind: 'bands-key' }, widening],
+    title: { kind: 'selection-title' },
+    steps: [
+      ...messages.filter(({ text }) => text[0]?.kind === 'sends'),
+      { text: [{ kind: 'server-offsets', node }, { kind: 'bands-key' }], picture: readings },
+      { text: [outcome], picture, note: [widening] },
+    ],
+  };
+}
+
+export function draftCorrection(correction: Correction, cast: Cast): ExplanationDraft {
+  if (correction.kind === 'round') return draftRound(correction, cast);
+  if (correction.kind === 'exchange') return draftExchange(correction, cast);
+  if (correction.kind === 'selection') return draftSelection(correction, cast);
+  const { node } = correction.event;
+  if (correction.kind === 'refusal') {
+    const { event } = correction;
+    const subject: Fact =
+      event.kind === 'marzullo.refused' ? { kind: 'selection-subject' } : { kind: 'round-subject', round: event.round };
+    const outcome: Fact = { kind: 'adjusted-none', node, reason: event.reason };
+    return { subject, outcome, working: [], key: [], title: subject, steps: [] };
+  }
+  const isProgram = correction.kind === 'program';
+  const steps = draftMessages(correction, cast);
+  return {
+    subject: { kind: isProgram ? 'program-subject' : 'adoption-subject' },
+    outcome: { kind: isProgram ? 'program-moved' : 'adopted', node, byUs: correction.event.by },
+    messages: wholeOf(steps),
+    working: [],
+    key: [{ kind: 'last-messages-key', node }],
+    title: { kind: isProgram ? 'program-title' : 'adoption-title', node },
+    steps,
   };
 }
 
 export function explainCorrection(correction: Correction, cast: Cast): Explanation {
-  if (correction.kind === 'round') return explainRound(correction, cast);
-  if (correction.kind === 'exchange') return explainExchange(correction, cast);
-  if (correction.kind === 'selection') return explainSelection(correction, cast);
-  const name = cast.nameOf(correction.event.node);
-  if (correction.kind === 'refusal') {
-    const { event } = correction;
-    const subject = event.kind === 'marzullo.refused' ? 'A reading' : `Round ${event.round}`;
-    const outcome = `${name} adjusted no clocks. Reason: ${event.reason}`;
-    return { subject, outcome, working: [], key: '', story: { title: subject, steps: [] } };
-  }
-  const isProgram = correction.kind === 'program';
-  const steps = tellMessages(correction, cast);
+  const { subject, outcome, messages, working, key, title, steps, ...picture } = draftCorrection(correction, cast);
+  const describe = (fact: Fact): string => describeFact(fact, cast.nameOf);
   return {
-    subject: isProgram ? 'An adjustment' : 'A new time server',
-    outcome: `${name} moved its clock by ${signed(correction.event.by)}${isProgram ? '' : ' to match the other members'}`,
-    messages: wholeOf(steps),
-    working: [],
-    key: `The picture has the last messages to and from ${name}.`,
-    story: { title: isProgram ? `An adjustment by the program on ${name}` : `${name} as the new time server`, steps },
+    ...picture,
+    subject: describe(subject),
+    outcome: describe(outcome),
+    messages: messages && wordDraft(messages, cast.nameOf),
+    working: working.map(describe),
+    key: describeFacts(key, cast.nameOf),
+    story: { title: describe(title), steps: steps.map((step) => wordDraft(step, cast.nameOf)) },
   };
 }

@@ -1,6 +1,7 @@
 import type { Correction } from '../../journal/episodes.ts';
+import type { Fact } from '../../sentences/facts.ts';
 import type { LessonNode, Picture } from '../pictures.ts';
-import type { Cast, Story, StoryStep } from '../story.ts';
+import type { Cast, Draft, Story, StoryStep } from '../story.ts';
 
 /** A correction in the form of the lessons: as a whole, and in steps. */
 export interface Explanation {
@@ -14,6 +15,18 @@ export interface Explanation {
   readonly working: readonly string[];
   readonly key: string;
   readonly story: Story;
+}
+
+/** An explanation before it is put into words. `title` and `steps` become its story. */
+export interface ExplanationDraft {
+  readonly subject: Fact;
+  readonly outcome: Fact;
+  readonly picture?: Picture;
+  readonly messages?: Draft | undefined;
+  readonly working: readonly Fact[];
+  readonly key: readonly Fact[];
+  readonly title: Fact;
+  readonly steps: readonly Draft[];
 }
 
 export type CorrectionOf<Kind> = Correction & { readonly kind: Kind };

@@ -1,31 +1,28 @@
 /** The step in which a node reads a value from its fitted line. The drift is taken out, so the line is level. */
 
 import type { Fit } from '../../journal/episodes.ts';
-import type { Cast, StoryStep } from '../story.ts';
+import { formatterOfRound } from '../../sentences/arithmetic.ts';
+import type { Fact } from '../../sentences/facts.ts';
+import type { Cast, Draft } from '../story.ts';
 
-/** What the line gives, such as an `offset`. `text` is the value as the other steps have it. */
+/** What the line gives: the offset of the node `of`, or else an adjustment. */
 interface Result {
-  readonly name: string;
+  readonly of?: number;
   readonly us: number;
-  readonly text: string;
+  readonly unitUs: number;
 }
 
-export const describeExchanges = ({ exchanges }: Fit): string =>
-  exchanges === 1 ? 'its last exchange' : `its last ${exchanges} exchanges`;
-
-/** `name` is what the node reads, such as `the offset`. */
-export const describeResult = ({ isLimited }: Fit, name: string, text: string): string =>
-  isLimited
-    ? `Its fit misses a bar, so it moves the line to ${text}. That is ${name}.`
-    : `The line gives ${name}: ${text}.`;
-
-/** `marked` is the index of the exchange that the earlier steps have shown. */
-export function drawFit(fit: Fit, { name, us, text }: Result, cast: Cast, marked = -1): Omit<StoryStep, 'text'> {
-  const { of, exchanges, readings } = fit;
+/** `opening` says who fits the line. `marked` is the index of the exchange that the earlier steps have shown. */
+export function draftFit(opening: Fact, fit: Fit, result: Result, cast: Cast, marked = -1): Draft {
+  const { us, unitUs } = result;
+  const name = result.of === undefined ? 'adjustment' : `${cast.nameOf(result.of)}’s offset`;
+  const text = formatterOfRound(unitUs).signed(us);
+  const { of, exchanges, readings, isLimited } = fit;
   const hue = cast.nodes.find(({ id }) => id === of)?.hue ?? 0;
   const positionOf = (index: number): number => (index + 0.5) / readings.length;
-  const drawn = readings.length < exchanges ? ` The picture has ${readings.length} dots.` : '';
+  const shown: readonly Fact[] = readings.length < exchanges ? [{ kind: 'dots-shown', count: readings.length }] : [];
   return {
+    text: [opening, { kind: 'line-result', ...result, isLimited }],
     picture: {
       kind: 'chart',
       title: `${name} from each exchange`,
@@ -38,6 +35,6 @@ export function drawFit(fit: Fit, { name, us, text }: Result, cast: Cast, marked
       ],
       marks: marked < 0 ? [] : [{ position: positionOf(marked), text: 'this exchange' }],
     },
-    note: `A dot is one exchange, allowing for later drift and adjustments. Its bar is ±RTT / 2, so a slow one says little.${drawn}`,
+    note: [{ kind: 'dots-key' }, ...shown],
   };
 }

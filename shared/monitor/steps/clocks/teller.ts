@@ -1,12 +1,12 @@
 /** Tells how the clocks came together: the chart, and the corrections that moved them most. */
 
-import { formatAll, pluralise } from '../../../core/text/plural.ts';
 import { spreadOf } from '../../../runtime/clock-agreement.ts';
-import { type Convergence, isScramble, type RoundCount } from '../../journal/episodes.ts';
-import { formatTimeSpan, unbroken } from '../../sentences/format.ts';
-import type { Cast, StoryStep, Teller } from '../story.ts';
+import { type Convergence, isScramble } from '../../journal/episodes.ts';
+import type { Ending, Spread } from '../../sentences/convergence.ts';
+import { describeFact, type Fact } from '../../sentences/facts.ts';
+import { roundOffset } from '../../sentences/format.ts';
+import { type Cast, type StoryStep, type Teller, wordDraft } from '../story.ts';
 import { chartOf } from './charts.ts';
-import { roundOffset } from './draw-chart.ts';
 import { explainCorrection } from './explain.ts';
 
 const originNames: Readonly<Record<Convergence['origin'], string>> = {
@@ -28,63 +28,45 @@ function originNameOf(convergence: Convergence): string {
   return originNames[origin];
 }
 
-function describeOccasion(convergence: Convergence, { nameOf }: Cast): string {
-  const { origin, nodes, cause } = convergence;
-  const names = formatAll(nodes.map(nameOf));
-  if (origin === 'console') return 'when the console started';
-  if (isScramble(convergence)) return 'after a scramble';
-  if (origin === 'jump')
-    return nodes.length > 1 ? `after the clocks of ${names} jumped` : `after ${names}’s clock jumped`;
-  if (origin !== 'repair') return `when ${names} ${origin === 'join' ? 'started' : 'came back'}`;
-  if (cause?.kind === 'switched') return 'when the synchronisation was resumed';
-  return cause?.kind === 'healed' ? 'when the network was healed' : 'when a frozen clock ran again';
-}
-
 const roundedSpreadOf = (errorsUs: readonly (number | null)[]): number =>
   spreadOf(errorsUs.map((us) => us && roundOffset(us)));
 
-/** How far apart the clocks were, as a predicate. The amount is the difference of the chart's rounded labels. */
-function describeSpread(convergence: Convergence, cast: Cast): string {
-  const { origin, samples, starts, cause, limits } = convergence;
+function findSpread(convergence: Convergence): Spread {
+  const { origin, nodes, samples, starts, cause, limits } = convergence;
   const peakUs = Math.max(...samples.map(({ errorsUs }) => roundedSpreadOf(errorsUs)));
-  const moved = `moved up to ${formatTimeSpan(peakUs)} apart`;
   if (origin === 'drift') {
-    if (cause === null) return moved;
-    return `${moved} ${cause.kind === 'switched' ? 'while the synchronisation was stopped' : 'during the partition'}`;
+    if (cause === null) return { kind: 'drift', us: peakUs };
+    return { kind: cause.kind === 'switched' ? 'stop' : 'partition', us: peakUs };
   }
-  const errorsUs = origin === 'start' ? starts.map(({ errorUs }) => errorUs) : (samples[0]?.errorsUs ?? []);
-  const firstUs = roundedSpreadOf(errorsUs);
-  const apart = `${formatTimeSpan(firstUs)} apart`;
-  // Nodes come back one after another.
-  if (origin === 'restart' && convergence.nodes.length > 1)
-    return `were up to ${formatTimeSpan(peakUs)} apart ${describeOccasion(convergence, cast)}`;
-  if (origin !== 'start') return `were ${apart} ${describeOccasion(convergence, cast)}`;
-  return firstUs <= limits.inSyncUs && peakUs > limits.inSyncUs ? `started ${apart} and ${moved}` : `started ${apart}`;
+  const us = roundedSpreadOf(origin === 'start' ? starts.map(({ errorUs }) => errorUs) : (samples[0]?.errorsUs ?? []));
+  if (origin === 'start')
+    return { kind: origin, us, peakUs: us <= limits.inSyncUs && peakUs > limits.inSyncUs ? peakUs : null };
+  if (origin !== 'repair') return { kind: isScramble(convergence) ? 'scramble' : origin, us, nodes };
+  if (cause?.kind === 'switched') return { kind: 'resumption', us, nodes };
+  return { kind: cause?.kind === 'healed' ? 'heal' : 'thaw', us, nodes };
 }
 
-/** Samples come every tenth of a second, so the time is rounded up to that. */
-function describeRounds({ unit, count, firstUs }: RoundCount, togetherUs: number): string {
-  const time = unbroken(`${Math.max(1, Math.ceil((togetherUs - firstUs) / 1e5)) / 10} s`);
-  return `${pluralise(count, unit)} (${time} from ${count === 1 ? 'that' : 'the first'} ${unit})`;
-}
-
-/** A clause, or `undefined` if the clocks were never apart, or are left apart as their cause says. */
-function describeEnd(convergence: Convergence): string | undefined {
-  const { samples, togetherUs, rounds, limits, isOver, origin, cause } = convergence;
-  if (togetherUs === null && origin === 'drift' && cause !== null) return undefined;
-  if (togetherUs === null) return isOver ? 'they were still apart at the next change' : 'they do not agree yet';
+/** `null` if the clocks were never apart, or are left apart as their cause says. */
+function findEnding({ samples, togetherUs, rounds, limits, isOver, origin, cause }: Convergence): Ending | null {
+  if (togetherUs === null && origin === 'drift' && cause !== null) return null;
+  if (togetherUs === null) return { kind: isOver ? 'interrupted' : 'open' };
   const apart = samples.findLast(({ errorsUs }) => spreadOf(errorsUs) > limits.inSyncUs);
-  if (apart === undefined) return undefined;
+  if (apart === undefined) return null;
   const together = samples.find(({ atUs }) => atUs > apart.atUs);
-  const hasLostClock = apart.errorsUs.some((us, i) => us !== null && together?.errorsUs[i] === null);
-  const within = `${hasLostClock ? 'those that still ran' : 'they'} were within ${formatTimeSpan(limits.inSyncUs)}`;
-  return rounds === null ? `later ${within}` : `${within} after ${describeRounds(rounds, togetherUs)}`;
+  return {
+    kind: 'together',
+    withinUs: limits.inSyncUs,
+    hasLostClock: apart.errorsUs.some((us, i) => us !== null && together?.errorsUs[i] === null),
+    // Samples come every tenth of a second, so the time is rounded up to that.
+    rounds: rounds && { ...rounds, us: 1e5 * Math.max(1, Math.ceil((togetherUs - rounds.firstUs) / 1e5)) },
+  };
 }
 
-function headline(convergence: Convergence, cast: Cast): string {
-  const end = describeEnd(convergence);
-  return `The clocks ${describeSpread(convergence, cast)}${end === undefined ? '' : `; ${end}`}`;
-}
+const summaryOf = (convergence: Convergence, ending = findEnding(convergence)): Fact => ({
+  kind: 'convergence',
+  spread: findSpread(convergence),
+  ending,
+});
 
 function drawSamples(convergence: Convergence, cast: Cast): StoryStep['picture'] {
   const { cause, origin } = convergence;
@@ -96,9 +78,9 @@ function drawSamples(convergence: Convergence, cast: Cast): StoryStep['picture']
 }
 
 export const convergenceTeller: Teller<Convergence> = {
-  headline,
+  headline: (convergence, { nameOf }) => describeFact(summaryOf(convergence), nameOf),
   figures: (convergence, cast) => [
-    { text: `${headline(convergence, cast)}.`, picture: drawSamples(convergence, cast) },
+    wordDraft({ text: [summaryOf(convergence)], picture: drawSamples(convergence, cast) }, cast.nameOf),
     ...convergence.corrections.flatMap((correction) => {
       const { subject, outcome, picture, messages, working, key } = explainCorrection(correction, cast);
       const drawn = messages?.picture ?? picture;
@@ -111,8 +93,8 @@ export const convergenceTeller: Teller<Convergence> = {
   story(convergence, cast) {
     const picture = drawSamples(convergence, cast);
     const corrections = convergence.corrections.flatMap((one) => explainCorrection(one, cast).story.steps);
-    const first = { text: `The clocks ${describeSpread(convergence, cast)}.`, picture };
-    const last = { text: `${headline(convergence, cast)}.`, picture };
+    const first = wordDraft({ text: [summaryOf(convergence, null)], picture }, cast.nameOf);
+    const last = wordDraft({ text: [summaryOf(convergence)], picture }, cast.nameOf);
     return { title: 'The clocks over time', steps: corrections.length === 0 ? [last] : [first, ...corrections, last] };
   },
 };

@@ -1,19 +1,19 @@
 /**
- * Turns the steps of an election into a textbook diagram and its sentences. It knows no algorithm, so it works for a
+ * Turns the steps of an election into a textbook diagram. It knows no algorithm, so it works for a
  * user's program too.
  */
 
 import { messageNameOf } from '../../../core/message-names.ts';
 import type { NameOf } from '../../../core/text/names.ts';
-import { formatAll } from '../../../core/text/plural.ts';
 import { sameStepUs } from '../../../simulation/diagram/in-order.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../simulation/diagram/types.ts';
 import type { Election, ElectionStart, Period, RecordedMessage } from '../../journal/episodes.ts';
 import { isCutOff } from '../../journal/sides.ts';
 import { findAlgorithm, purposeOf } from '../../sentences/algorithms.ts';
-import { formatTimeSpan } from '../../sentences/format.ts';
-import { arrowOf } from '../arrows.ts';
-import { absenceBarOf, absenceMarksOf, periodBarOf, splitLanes, type Wording, word } from '../periods.ts';
+import type { Fact } from '../../sentences/facts.ts';
+import type { NodeStep } from '../../sentences/node-steps.ts';
+import { arrowOf, labelled } from '../arrows.ts';
+import { absenceBarOf, absenceMarksOf, periodBarOf, splitLanes } from '../periods.ts';
 import { arrivalOf } from '../pictures.ts';
 
 /** A shorter pause is not marked as a wait. */
@@ -81,16 +81,10 @@ export function isStartUp({ absences, starts: [first] }: Election): boolean {
   );
 }
 
-const lateMessage = word('late message', 'gets', 'get', ' a message from an earlier election');
-
-function causeOf({ reason, suspicion }: ElectionStart, nameOf: NameOf): Wording {
-  if (suspicion?.why === 'missed') return word('no heartbeat', 'gets', 'get', ' no heartbeat from the leader');
-  if (suspicion !== undefined) return word('no connection', 'cannot', 'cannot', ' connect to the leader');
-  if (reason.kind === 'lower-leader')
-    return word(`higher id than ${nameOf(reason.peer)}`, 'has', 'have', ` a higher id than ${nameOf(reason.peer)}`);
-  return reason.kind === 'no-leader'
-    ? word('has no leader', 'has', 'have', ' no leader')
-    : word('calls election', 'starts', 'start', ' an election');
+function causeOf({ reason, suspicion }: ElectionStart): NodeStep {
+  if (suspicion !== undefined) return { kind: suspicion.why === 'missed' ? 'misses-heartbeat' : 'cannot-connect' };
+  if (reason.kind === 'lower-leader') return { kind: 'has-higher-id', peer: reason.peer };
+  return { kind: reason.kind === 'no-leader' ? 'has-no-leader' : 'starts-election' };
 }
 
 /** Marks each send or win that has no recorded cause, with the time since the node's last request or its start. */
@@ -102,6 +96,17 @@ function waitsOf({ messages, results, starts, algorithm }: Election, causes: rea
   const reply = Object.entries(findAlgorithm(algorithm)?.purposes ?? {}).find(
     ([, purpose]) => purpose === 'reply',
   )?.[0];
+  function waitOf(node: number, sinceUs: number, atUs: number, request: RecordedMessage | undefined): NodeStep {
+    const us = atUs - sinceUs;
+    if (request === undefined) return { kind: 'waits', us };
+    const replies = messages.filter(
+      (one) => one.kind === reply && one.to === node && one.outcome === 'received' && sinceUs < arrivalOf(one),
+    );
+    const wait = { us, request: labelOf(request.kind) };
+    if (reply === undefined || replies.some((one) => arrivalOf(one) <= atUs)) return { kind: 'waits', ...wait };
+    const isLate = replies.some(({ sentUs }) => sentUs < atUs);
+    return { kind: isLate ? 'gets-late-reply' : 'gets-no-reply', ...wait, reply: labelOf(reply) };
+  }
   return actions.flatMap(({ node, atUs }, i): readonly Mark[] => {
     const isRepeat = actions.some((other, j) => j < i && other.node === node && atUs - other.atUs < sameStepUs);
     const hasCause = causes.some((mark) => mark.node === node && Math.abs(atUs - mark.atUs) < sameStepUs);
@@ -113,20 +118,8 @@ function waitsOf({ messages, results, starts, algorithm }: Election, causes: rea
     const start = starts.findLast((one) => one.node === node && one.atUs <= atUs);
     const sinceUs = request?.sentUs ?? start?.suspicion?.atUs ?? start?.atUs ?? atUs;
     if (atUs - sinceUs < minWaitUs) return [];
-    const isAnswered = messages.some(
-      (one) =>
-        one.kind === reply &&
-        one.to === node &&
-        one.outcome === 'received' &&
-        sinceUs < arrivalOf(one) &&
-        arrivalOf(one) <= atUs,
-    );
-    const missing = reply === undefined || request === undefined || isAnswered ? '' : `: no ${labelOf(reply)}`;
     // The mark stands at the end of the wait, which may have begun many steps earlier.
-    const length = formatTimeSpan(atUs - sinceUs);
-    const since = request === undefined ? '' : ` since sending ${labelOf(request.kind)}`;
-    const wording = word(`waited ${length}${missing}`, 'has', 'have', ` waited ${length}${since}${missing}`);
-    return [{ node, atUs, kind: 'wait', ...wording }];
+    return [{ node, atUs, kind: 'wait', ...labelled(waitOf(node, sinceUs, atUs, request)) }];
   });
 }
 
@@ -139,7 +132,9 @@ export function electionDiagramOf(
   hasShortLabels = lanes.length > maxNamedLists,
 ): StepDiagram {
   const { messages, starts, absences, partition } = election;
-  const late = election.late.map((arrival): Mark => ({ ...arrival, kind: 'step', ...lateMessage }));
+  const late = election.late.map(
+    (arrival): Mark => ({ ...arrival, kind: 'step', ...labelled({ kind: 'gets-late-message' }) }),
+  );
   const causes = starts
     .filter(({ node, atUs }) => !reactsToMessage(messages, node, atUs))
     .filter(({ node, atUs }) => !late.some((mark) => mark.node === node && mark.atUs === atUs))
@@ -148,7 +143,7 @@ export function electionDiagramOf(
         node: start.node,
         atUs: start.suspicion?.atUs ?? start.atUs,
         kind: 'step',
-        ...causeOf(start, nameOf),
+        ...labelled(causeOf(start), nameOf),
       }),
     );
   const hasOneList = shown.every(({ list }) => list?.[0] === shown[0]?.list?.[0]);
@@ -194,21 +189,17 @@ export function electionDiagramOf(
   };
 }
 
-/** The messages to draw, and a sentence if those are not all. */
+/** The messages to draw, and what is said if those are not all. */
 export interface Selection {
   readonly messages: readonly RecordedMessage[];
-  readonly note: string;
+  readonly omission: readonly Fact[];
 }
 
 /**
  * Chooses the messages that a reader can follow: of a ring election the two laps of one initiator, and of another large
  * election the messages of its winner. `fits` says whether a diagram of some messages needs no scrolling.
  */
-export function selectMessages(
-  election: Election,
-  nameOf: NameOf,
-  fits: (messages: readonly RecordedMessage[]) => boolean,
-): Selection {
+export function selectMessages(election: Election, fits: (messages: readonly RecordedMessage[]) => boolean): Selection {
   const { messages, messageCount, algorithm, winners } = election;
   const initiators = new Set(messages.flatMap(({ list }) => list?.[0] ?? []));
   const announcements = messages.filter(({ kind }) => purposeOf(kind) === 'announcement');
@@ -218,7 +209,7 @@ export function selectMessages(
   if (initiator !== undefined && initiators.size > 1)
     return {
       messages: messages.filter(({ list }) => list?.[0] === initiator),
-      note: `${initiators.size} nodes each sent a list. Only ${nameOf(initiator)}’s is shown.`,
+      omission: [{ kind: 'one-list-shown', lists: initiators.size, initiator }],
     };
   const entry = findAlgorithm(algorithm);
   // A forwarded message makes no sense without its other hops, and a user's program may forward too.
@@ -226,7 +217,10 @@ export function selectMessages(
   if (canSelect && (messages.length > maxArrows || !fits(messages)))
     return {
       messages: messages.filter(({ from, to }) => winners.includes(from) || winners.includes(to)),
-      note: `Showing only messages to and from ${formatAll(winners.map(nameOf))}.`,
+      omission: [{ kind: 'winners-shown', winners }],
     };
-  return { messages, note: messages.length < messageCount ? `Showing the first ${messages.length} messages.` : '' };
+  return {
+    messages,
+    omission: messages.length < messageCount ? [{ kind: 'first-shown', count: messages.length }] : [],
+  };
 }

@@ -4,11 +4,14 @@ import { namesWidthOf } from '../../../simulation/diagram/draw.ts';
 import { layOutInGroups, stepsFor } from '../../../simulation/diagram/in-groups.ts';
 import type { Lane } from '../../../simulation/diagram/types.ts';
 import type { Election, RecordedMessage } from '../../journal/episodes.ts';
+import { describeFacts } from '../../sentences/facts.ts';
 import { type GroupPicture, minGroupsWidth } from '../pictures.ts';
 import { electionDiagramOf, electionUpTo, type Selection, selectMessages } from './diagram.ts';
 
 export interface DrawnElection extends Selection {
   readonly picture: GroupPicture;
+  /** The omission in words. */
+  readonly note: string;
   readonly scrolls: boolean;
 }
 
@@ -30,9 +33,10 @@ export function drawElection(
   };
   const widthOf = ({ diagram, groups }: GroupPicture): number =>
     layOutInGroups(diagram, groups, plotWidth, fontSize).width;
-  const selection = selectMessages(election, nameOf, (all) => isFigure || widthOf(draw(election, all)) <= plotWidth);
+  const selection = selectMessages(election, (all) => isFigure || widthOf(draw(election, all)) <= plotWidth);
   const messages = selection.messages.filter(({ sentUs }) => sentUs <= atUs);
   const isCrowded = widthOf(draw(election, selection.messages)) > plotWidth;
   const picture = draw(electionUpTo(election, atUs), messages, isLarge || isCrowded);
-  return { picture, messages, note: selection.note, scrolls: widthOf(picture) > freeWidth };
+  const { omission } = selection;
+  return { picture, messages, omission, note: describeFacts(omission, nameOf), scrolls: widthOf(picture) > freeWidth };
 }

@@ -1,12 +1,12 @@
 /** The steps of one list of the ring election, on a large ring. */
 import { messageNameOf } from '../../../core/message-names.ts';
-import { formatAll } from '../../../core/text/plural.ts';
 import type { Arrow } from '../../../simulation/diagram/types.ts';
 import type { Election, RecordedMessage } from '../../journal/episodes.ts';
 import { purposeOf } from '../../sentences/algorithms.ts';
-import { arrowOf, describeOutcomes, describeStep } from '../arrows.ts';
+import type { Fact } from '../../sentences/facts.ts';
+import { arrowOf, factsOf, failuresOf } from '../arrows.ts';
 import { type GroupPicture, maxLabelledSize, type RingPicture } from '../pictures.ts';
-import type { StoryStep } from '../story.ts';
+import type { Draft } from '../story.ts';
 import { winsOf } from './diagram.ts';
 
 /** The nodes of a larger ring would touch each other. */
@@ -32,7 +32,7 @@ export function ringStepsOf(
   { diagram, groups }: GroupPicture,
   messages: readonly RecordedMessage[],
   nameOf: (id: number) => string,
-): readonly StoryStep[] {
+): readonly Draft[] {
   const lanes = diagram.lanes.toSorted((a, b) => a.id - b.id);
   const ids = lanes.map(({ id }) => id);
   // Between two nodes, both arrows lie on one line.
@@ -77,38 +77,31 @@ export function ringStepsOf(
     return draw(atUs, arrows, hasLabels ? undefined : formatList(last));
   }
 
-  const describeFailure = (message: RecordedMessage): string =>
-    ['', ...describeOutcomes([arrowFor(message)], nameOf)].join(' ');
-
-  function describeHop(message: RecordedMessage, previous: RecordedMessage | undefined): string {
+  function factsOfHop(message: RecordedMessage, previous: RecordedMessage | undefined): readonly Fact[] {
     const { kind, from, to, list = [], sentUs } = message;
     const onward = [...ids.filter((id) => id > from), ...ids.filter((id) => id < from), from];
-    const skipped = onward.slice(0, onward.indexOf(to)).map((id) => {
-      const absence = absenceOf(id, sentUs);
-      return absence ? `${nameOf(id)} (${absence})` : nameOf(id);
-    });
+    const skipped = onward.slice(0, onward.indexOf(to)).map((node) => ({ node, state: absenceOf(node, sentUs) }));
     const hasGrown = list.at(-1) === from && list.length !== previous?.list?.length;
-    const actions = [
-      ...(hasGrown ? [list.length === 1 ? 'starts a list with its id' : 'adds its id'] : []),
-      ...(skipped.length === 0 ? [] : [`skips ${formatAll(skipped)}`]),
-      `sends ${messageNameOf(kind)} ${formatList(message)} to ${nameOf(to)}`,
+    return [
+      { kind: 'list-sent', from, to, name: messageNameOf(kind), list, hasGrown, skipped },
+      ...failuresOf([arrowFor(message)]),
     ];
-    return `${nameOf(from)} ${formatAll(actions)}.${describeFailure(message)}`;
   }
 
-  type TimedStep = StoryStep & { readonly atUs: number };
+  type TimedStep = Draft & { readonly atUs: number };
 
-  function describeAnnouncement(lap: readonly RecordedMessage[], before: readonly RecordedMessage[]): TimedStep[] {
+  function draftAnnouncement(lap: readonly RecordedMessage[], before: readonly RecordedMessage[]): TimedStep[] {
     const [first] = lap as [RecordedMessage];
+    const { from: node, list = [], sentUs: atUs } = first;
     const last = lap.at(-1) ?? first;
-    const winner = Math.max(...(first.list ?? []));
+    const winner = Math.max(...list);
     const name = messageNameOf(first.kind);
     const reached = [...new Set(lap.filter(({ outcome }) => outcome === 'received').map(({ to }) => to))];
-    const way = reached.length === 0 ? '' : ` It passes ${formatAll(reached.map(nameOf))}.`;
-    const isBack = last.outcome === 'received' && last.to === first.from;
-    const announcement = {
-      atUs: first.sentUs,
-      text: `${nameOf(first.from)} sends ${name} with id ${winner} around the ring.${isBack ? '' : way + describeFailure(last)}`,
+    const way: readonly Fact[] = reached.length === 0 ? [] : [{ kind: 'announcement-passes', nodes: reached }];
+    const isBack = last.outcome === 'received' && last.to === node;
+    const announcement: TimedStep = {
+      atUs,
+      text: [{ kind: 'announced', node, name, winner }, ...(isBack ? [] : [...way, ...failuresOf([arrowFor(last)])])],
       picture: draw(
         last.sentUs + last.delayUs,
         lap.map((message) => arrowFor(message)),
@@ -116,12 +109,12 @@ export function ringStepsOf(
       ),
     };
     const returned = before.at(-1);
-    if (returned === undefined || returned.to !== first.from) return [announcement];
-    const decision = {
-      atUs: first.sentUs,
-      text: `The list is back at ${nameOf(first.from)}, which started it. ${nameOf(winner)} has the highest id on it.`,
-      picture: drawList(before, returned, first.sentUs),
-      working: [`max(${first.list?.join(', ')}) = ${winner}`],
+    if (returned === undefined || returned.to !== node) return [announcement];
+    const decision: TimedStep = {
+      atUs,
+      text: [{ kind: 'list-back', node, winner }],
+      picture: drawList(before, returned, atUs),
+      working: [{ kind: 'list-maximum', list, winner }],
     };
     return [decision, announcement];
   }
@@ -130,16 +123,16 @@ export function ringStepsOf(
     .filter(({ kind }) => kind !== 'send')
     .map((group): TimedStep => {
       const timesUs = group.marks.map(({ atUs }) => atUs);
-      return { atUs: Math.min(...timesUs), text: describeStep(group, nameOf), picture: draw(Math.max(...timesUs), []) };
+      return { atUs: Math.min(...timesUs), text: factsOf(group), picture: draw(Math.max(...timesUs), []) };
     });
   const hops = lapsOf(messages).flatMap((lap, i, laps): readonly TimedStep[] =>
     lap.every(isRequest)
       ? lap.map((message, hop) => ({
           atUs: message.sentUs,
-          text: describeHop(message, lap[hop - 1]),
+          text: factsOfHop(message, lap[hop - 1]),
           picture: drawList(lap.slice(0, hop + 1), message, message.sentUs),
         }))
-      : describeAnnouncement(lap, laps[i - 1] ?? []),
+      : draftAnnouncement(lap, laps[i - 1] ?? []),
   );
-  return [...causes, ...hops].sort((a, b) => a.atUs - b.atUs);
+  return [...causes, ...hops].sort((a, b) => a.atUs - b.atUs).map(({ atUs, ...draft }) => draft);
 }

@@ -1,9 +1,9 @@
 import type { Election } from '../../journal/episodes.ts';
-import { describeInFull, describeOutcome } from '../../sentences/election.ts';
-import type { Cast, Teller } from '../story.ts';
-import { isRunning } from './diagram.ts';
+import { describeFact } from '../../sentences/facts.ts';
+import { type Cast, type Teller, wordDraft } from '../story.ts';
 import { type DrawnElection, drawElection } from './drawn.ts';
-import { countByKind, tellElection } from './story.ts';
+import { captionOf, countByKind, headlineOf } from './facts.ts';
+import { tellElection } from './story.ts';
 
 const whole = Number.POSITIVE_INFINITY;
 const fontSize = 13;
@@ -14,11 +14,10 @@ function draw(election: Election, { nodes, nameOf }: Cast, width: number, isFigu
 }
 
 export const electionTeller: Teller<Election> = {
-  headline: (election, { nameOf }) =>
-    isRunning(election, whole) ? 'An election is running' : describeOutcome(election, nameOf),
+  headline: (election, { nameOf }) => describeFact(headlineOf(election), nameOf),
   figures(election, cast, width) {
-    const { picture, note } = draw(election, cast, width, true);
-    return [{ text: describeInFull(election, cast.nameOf), picture, working: countByKind(election), note }];
+    const { picture, omission: note } = draw(election, cast, width, true);
+    return [wordDraft({ text: captionOf(election), picture, working: countByKind(election), note }, cast.nameOf)];
   },
   story: (election, cast, width) => tellElection(election, draw(election, cast, width), whole, cast.nameOf),
 };

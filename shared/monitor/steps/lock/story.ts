@@ -6,7 +6,7 @@ import { knowsRequest } from '../../journal/lock-record.ts';
 import { describeRule, findAlgorithm, hasCoordinator, hasToken, titleOf } from '../../sentences/algorithms.ts';
 import { formatCount, formatTimeSpan } from '../../sentences/format.ts';
 import { describeLockStep, listNodes } from '../../sentences/lock.ts';
-import { describeStep, wordStep } from '../arrows.ts';
+import { describeStep } from '../arrows.ts';
 import { maxRingSize } from '../election/ring.ts';
 import { pageOf } from '../pages.ts';
 import type { Picture } from '../pictures.ts';
@@ -34,14 +34,6 @@ const isOneStep = ({ marks }: LockGroup, next: LockGroup | undefined): boolean =
   next?.kind === 'send' &&
   marks.every(({ what }) => what === 'ask' || what === 'leave') &&
   sendersOf(next).every((sender) => marks.some(({ node }) => node === sender));
-
-/** `kmc asks for the lock and sends REQUEST to master.` If the subjects differ, these are two sentences. */
-function describeBoth(cause: LockGroup, sends: LockGroup, nameOf: NameOf): string {
-  const [first, second] = [wordStep(cause, nameOf), wordStep(sends, nameOf)];
-  return first.subject === second.subject
-    ? [`${first.subject} ${first.predicate} and ${second.predicate}.`, ...second.notes].join(' ')
-    : `${describeStep(cause, nameOf)} ${describeStep(sends, nameOf)}`;
-}
 
 function describeStart(timeline: Timeline, nameOf: NameOf): string {
   const { inside, waiting } = momentOf(timeline, 0);
@@ -128,7 +120,7 @@ export function tellLock(
     if (isOneStep(group, groups[i + 1])) return [];
     const before = groups[i - 1];
     const isJoined = before !== undefined && isOneStep(before, group);
-    const text = isJoined ? describeBoth(before, group, nameOf) : describeGroup(group, nameOf);
+    const text = isJoined ? describeStep(group, nameOf, before) : describeGroup(group, nameOf);
     const step = {
       text: text + describeHolders(timeline, i + 1, nameOf),
       picture: draw(i + 1),

@@ -4,6 +4,7 @@ import { messageNameOf } from '../../../core/message-names.ts';
 import { namesWidthOf } from '../../../simulation/diagram/draw.ts';
 import { layOutInGroups } from '../../../simulation/diagram/in-groups.ts';
 import type { Crash, Crowd, LockEpisode, Overlap } from '../../journal/episodes.ts';
+import { sumMessages } from '../../sentences/election.ts';
 import { formatTimeSpan } from '../../sentences/format.ts';
 import {
   describeAftermath,
@@ -14,7 +15,7 @@ import {
 } from '../../sentences/lock.ts';
 import { sliceGroups } from '../pages.ts';
 import type { GroupPicture } from '../pictures.ts';
-import { type Cast, type StoryStep, sumMessages, type Teller } from '../story.ts';
+import type { Cast, StoryStep, Teller } from '../story.ts';
 import { tellLock } from './story.ts';
 import { diagramOf, messagesInSpan, type Timeline, timelineOf } from './timeline.ts';
 

@@ -3,7 +3,7 @@ import type { Arrow, Bar, Mark, StepDiagram } from '../../../simulation/diagram/
 import type { LockEntry, LockRecord, LockStep, RecordedMessage, Span } from '../../journal/episodes.ts';
 import { knowsRequest, never } from '../../journal/lock-record.ts';
 import { purposeOf } from '../../sentences/algorithms.ts';
-import { arrowOf } from '../arrows.ts';
+import { arrowOf, labelled } from '../arrows.ts';
 import { absenceMarksOf } from '../periods.ts';
 import type { Cast } from '../story.ts';
 
@@ -34,23 +34,17 @@ export interface Timeline extends LockRecord {
   readonly groups: readonly LockGroup[];
 }
 
-const entryWords = {
-  ask: { text: 'wants lock', predicates: ['asks for the lock', 'ask for the lock'] },
-  enter: { text: 'enters', predicates: ['enters the critical section', 'enter the critical section'] },
-  leave: { text: 'leaves', predicates: ['leaves the critical section', 'leave the critical section'] },
-} as const;
+const entrySteps = { ask: 'asks', enter: 'enters', leave: 'leaves' } as const;
 
 /** A coordinator can leave, or take the lock back, and enter in one step. */
 const orderInInstant: readonly LockMark['what'][] = ['return', 'leave', 'recovery', 'ask', 'enter', 'stop'];
-
-const atOncePredicates = ['enters as soon as it asks', 'enter as soon as they ask'] as const;
 
 /** A free coordinator, or a node that has the token, needs no message. */
 const entersAtOnce = (entry: LockEntry): boolean => knowsRequest(entry) && entry.enterUs === entry.requestUs;
 
 function marksOf(entry: LockEntry): readonly LockMark[] {
-  const mark = (what: keyof typeof entryWords, atUs: number): LockMark => ({
-    ...entryWords[what],
+  const mark = (what: keyof typeof entrySteps, atUs: number): LockMark => ({
+    ...labelled({ kind: entrySteps[what] }),
     what,
     entry,
     atUs,
@@ -59,7 +53,7 @@ function marksOf(entry: LockEntry): readonly LockMark[] {
   });
   return [
     ...(knowsRequest(entry) && !entersAtOnce(entry) ? [mark('ask', entry.requestUs)] : []),
-    { ...mark('enter', entry.enterUs), ...(entersAtOnce(entry) && { predicates: atOncePredicates }) },
+    { ...mark('enter', entry.enterUs), ...(entersAtOnce(entry) && labelled({ kind: 'enters-at-once' })) },
     ...(entry.isCutShort ? [] : [mark('leave', entry.endUs)]),
   ];
 }

@@ -397,11 +397,13 @@ it('the table shows the message cost of the last election', () => {
     mode: 'classic' as const,
     initiators: ['kmc'],
     crashed: ['master'],
+    winners: ['sols'],
     leader: 'sols',
     term: '2.4.7',
     beganUs: 1,
     durationUs: 2,
     messages: {},
+    sent: 19,
     delivered: 15,
     expected: { least: 15, most: 15 },
     verdict: {
@@ -411,6 +413,6 @@ it('the table shows the message cost of the last election', () => {
     },
   };
   expect(formatStatusTable(state({ elections: { last } }), plain)).toContainEqual(
-    lineWith('last election', 'kmc', 'sols', 'term 2', 'holds', last.verdict.detail),
+    lineWith('last election', 'kmc', 'sols', 'term 2', '19', '15', 'holds', last.verdict.detail),
   );
 });

@@ -12,9 +12,9 @@ import { sidesOf } from '../../../../services/web/views/overview/leader-layout.t
 import { lockLineOf, verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 import { timeLeft } from '../../../../services/web/views/overview/timeouts.ts';
 import { describeChange } from '../../../../shared/monitor/sentences/changes.ts';
-import { describeOutcome } from '../../../../shared/monitor/sentences/election.ts';
 import { describeStep } from '../../../../shared/monitor/steps/arrows.ts';
 import { electionDiagramOf, isStartUp, selectMessages } from '../../../../shared/monitor/steps/election/diagram.ts';
+import { describeOutcome } from '../../../../shared/monitor/steps/election/facts.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';

@@ -1,22 +1,22 @@
 /** The journal of a live console has every election of its log, and only changes that happened. */
 import { expect, it } from 'vitest';
 import { progressLogger } from '../../../../services/console/progress-log.ts';
+import { parseTerm } from '../../../../shared/core/protocol.ts';
 import { stream } from '../../../../shared/core/random.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
-import { plain } from '../../../helpers/sim/stories.ts';
 import { clusterOf } from '../../../helpers/swarm/journal-run.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 import { WatchedCluster } from '../../../helpers/swarm/watched-cluster.ts';
 
-/** Each line is `[seconds, method of the cluster, ...arguments]`. Returns the last line of the log about each election. */
+/** Each line is `[seconds, method of the cluster, ...arguments]`. Returns the log's last fields about each election. */
 function watch(seed, size, consoleS, lines, algorithm = 'bully') {
   const { nodes, election } = clusterOf(size);
   const cluster = new WatchedCluster(seed, { nodes, election: { ...election, algorithm }, mutex: undefined });
   cluster.defersLinkFaults = true;
   const logged = new Map();
-  function info(fields, text) {
-    if (fields.sent !== undefined) logged.set(cluster.monitor.snapshot.state.elections.last.beganUs, text);
+  function info(fields) {
+    if (fields.sent !== undefined) logged.set(cluster.monitor.snapshot.state.elections.last.beganUs, fields);
   }
   const log = progressLogger({ info, warn: () => undefined }, undefined, () => 0);
   cluster.onTick = () => log(cluster.monitor.snapshot.state);
@@ -27,8 +27,8 @@ function watch(seed, size, consoleS, lines, algorithm = 'bully') {
   const { episodes, changes } = cluster.monitor.journal;
   const cast = castOf(nodes);
   const elections = episodes.filter(({ kind }) => kind === 'election');
-  const captionOf = (election) => plain(tellerOf(election).figures(election, cast, 700)[0].text);
-  return { cluster, logged, changes, elections, captionOf };
+  const captionOf = (election) => tellerOf(election).figures(election, cast, 700)[0].facts.text;
+  return { cluster, logged, changes, elections, captionOf, cast };
 }
 
 function drawLines(seed, size) {
@@ -72,7 +72,7 @@ it('has each election of the log once, with its numbers, and no change that did 
       const size = seed % 2 === 0 ? 10 : 5;
       const lines = drawLines(seed, size);
       const context = JSON.stringify(lines);
-      const { logged, changes, elections, captionOf } = watch(
+      const { logged, changes, elections, captionOf, cast } = watch(
         seed,
         size,
         [0, 2, 4][seed % 3],
@@ -80,11 +80,13 @@ it('has each election of the log once, with its numbers, and no change that did 
         seed % 5 === 3 ? 'ring' : 'bully',
       );
       expect(logged.size, context).toBeGreaterThan(0);
-      for (const [beganUs, line] of logged) {
+      for (const [beganUs, { leader, term, durationUs, sent, delivered }] of logged) {
         const same = elections.filter(({ fromUs }) => fromUs === beganUs);
-        expect(same, `${line}: ${context}`).toHaveLength(1);
-        const [, winner = 'no node', term = '', cost] = /^(?:(\w+) won .*term (\d+)\)|.*no winner); (.*)$/.exec(line);
-        expect(captionOf(same[0]), context).toMatch(new RegExp(`${winner} won [^;]*${term}\\)?; ${cost}[.;]`));
+        expect(same, `${beganUs}: ${context}`).toHaveLength(1);
+        const result = captionOf(same[0]).find(({ kind }) => kind === 'election-result');
+        expect(result, context).toMatchObject({ durationUs, sent, delivered });
+        expect(result.winners.map(cast.nameOf).at(-1) ?? null, context).toBe(leader);
+        expect(result.terms.at(-1), context).toBe(parseTerm(term ?? '')?.number);
       }
       const done = (method) => lines.filter((line) => line[1] === method);
       const told = (kind) => changes.filter((change) => change.kind === kind);
@@ -107,10 +109,10 @@ it('names the crash and the restart of the leader as causes, on a console that s
     [6, 'kill', 5],
     [9, 'start', 5],
   ]);
-  expect(elections.map((election) => captionOf(election).split('. ')[0])).toEqual([
-    'The cluster started',
-    'master crashed',
-    'master restarted',
+  expect(elections.map((election) => captionOf(election)[0].change)).toMatchObject([
+    { kind: 'started' },
+    { kind: 'crashed', nodes: [5] },
+    { kind: 'restarted', nodes: [5] },
   ]);
 });
 
@@ -121,6 +123,6 @@ it('does not say that a leader crashed which only stalled while the console coul
     [15, 'resume', 5],
   ]);
   expect(changes.map(({ kind }) => kind)).toEqual(['started', 'unreachable', 'resumed']);
-  expect(captionOf(elections[1])).toMatch(/^master became unreachable/);
+  expect(captionOf(elections[1])[0].change).toMatchObject({ kind: 'unreachable', nodes: [5] });
   expect(elections.slice(1).flatMap(({ absences }) => absences.map(({ state }) => state))).not.toContain('down');
 });

@@ -1,15 +1,14 @@
-/** Every arrow and every sentence of the elections, partitions, switches and changes agrees with the history. */
+/** Every arrow and every fact of the elections, partitions, switches and changes agrees with the history. */
 import { expect, it } from 'vitest';
-import { expectTrueChanges, expectTruePartition } from '../../../helpers/swarm/change-facts.ts';
+import { expectTrueChanges } from '../../../helpers/swarm/change-oracle.ts';
 import { journalRun, randomJournalRun } from '../../../helpers/swarm/journal-run.ts';
 import { expectTrueTelling, isLeaderEpisode } from '../../../helpers/swarm/leader-oracle.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 
-/** Returns all sentences of the run's episodes. */
+/** Returns all facts of the run's episodes. */
 function check(run) {
   expectTrueChanges(run);
   const episodes = run.journal.episodes.filter(isLeaderEpisode);
-  for (const episode of episodes) if (episode.kind === 'partition') expectTruePartition(run, episode);
   const elections = episodes.filter(({ kind }) => kind === 'election');
   const starts = run.history.filter(({ kind }) => kind === 'election.started');
   expect(
@@ -33,22 +32,22 @@ it('tells random runs truly', () => {
   );
 });
 
+const factsOf = (kind, facts) => facts.filter((fact) => fact.kind === kind);
+const reasonsOf = (facts) => factsOf('not-arrived', facts).map(({ reason, receivers }) => [reason, ...receivers]);
+const stepsOf = (node, facts) =>
+  factsOf('node-step', facts).flatMap(({ nodes, step }) => (nodes.includes(node) ? step.kind : []));
+
 it('tells both leaders of a partition, and its end', () => {
-  const sentences = check(journalRun(['5s partition kmc,mit,tapmi/sols,master', '9s heal'], { spanS: 15 }));
-  expect(sentences).toEqual(
-    expect.arrayContaining([
-      expect.stringMatching(/^tapmi won in .*; master still led across the partition$/),
-      'At the end of the partition, tapmi and master lead at the same time',
-      'The messages to sols and master are blocked by the partition',
-      'After that, master is the only leader',
-    ]),
-  );
+  const facts = check(journalRun(['5s partition kmc,mit,tapmi/sols,master', '9s heal'], { spanS: 15 }));
+  expect(facts).toContainEqual(expect.objectContaining({ winners: [3], rivals: [5], isPartitioned: true }));
+  expect(reasonsOf(facts)).toContainEqual(['cut', 4, 5]);
+  expect(facts).toContainEqual({ kind: 'leaders-afterwards', leaders: [5] });
 });
 
 it('names the crash that led to an election, and does not wait for a message to reach the dead leader', () => {
-  expect(check(journalRun(['4s kill master'], { spanS: 8 }))).toEqual(
-    expect.arrayContaining(['master crashed', 'The message to master does not arrive, because master is down']),
-  );
+  const facts = check(journalRun(['4s kill master'], { spanS: 8 }));
+  expect(factsOf('change', facts).at(-1).change).toMatchObject({ kind: 'crashed', nodes: [5] });
+  expect(reasonsOf(facts)).toContainEqual(['receiver-down', 5]);
 });
 
 it('follows the list that decided a ring election, which a returning leader can overturn', () => {
@@ -57,21 +56,22 @@ it('follows the list that decided a ring election, which a returning leader can 
     instead: { election: 'ring' },
     spanS: 8,
   });
-  expect(check(run)).toContain('master sends COORDINATOR with id 5 around the ring');
+  expect(check(run)).toContainEqual({ kind: 'announced', node: 5, name: 'COORDINATOR', winner: 5 });
 });
 
 it('tells an election of ten members', () => {
-  expect(check(journalRun(['4s kill n10'], { size: 10, spanS: 7, instead: { mutex: null } }))).toContain('n10 crashed');
+  const facts = check(journalRun(['4s kill n10'], { size: 10, spanS: 7, instead: { mutex: null } }));
+  expect(factsOf('change', facts).at(-1).change).toMatchObject({ kind: 'crashed', nodes: [10] });
 });
 
 it('does not call a leader a rival in the election that was held during its pause', () => {
-  const sentences = check(journalRun(['4s pause master', '8s resume master'], { spanS: 11 }));
-  expect(sentences).toContain('The message to master waits, because master is paused');
-  expect(sentences.join()).not.toContain('still led');
+  const facts = check(journalRun(['4s pause master', '8s resume master'], { spanS: 11 }));
+  expect(reasonsOf(facts)).toContainEqual(['paused', 5]);
+  expect(factsOf('election-result', facts).flatMap(({ rivals }) => rivals)).toEqual([]);
 });
 
 it('does not say that a leader went down at its pause, or responded before it was killed', () => {
-  const sentences = check(journalRun(['4s pause master', '5100ms kill master'], { spanS: 8 }));
-  expect(sentences).toEqual(expect.arrayContaining(['master is paused', 'master goes down']));
-  expect(sentences).not.toContain('master responds again');
+  const steps = stepsOf(5, check(journalRun(['4s pause master', '5100ms kill master'], { spanS: 8 })));
+  expect(steps).toEqual(expect.arrayContaining(['is-paused', 'goes-down']));
+  expect(steps).not.toContain('responds-again');
 });
