@@ -3,7 +3,10 @@
  * the crash. The rules have the numbers of docs/3-elections.md.
  */
 
-import { arrowsOf } from '../../../shared/monitor/steps/arrows.ts';
+import type { Purpose } from '../../../shared/core/descriptor.ts';
+import type { Election, RecordedMessage as Message } from '../../../shared/monitor/journal/episodes.ts';
+import { purposeOf } from '../../../shared/monitor/sentences/algorithms.ts';
+import { arrowOf } from '../../../shared/monitor/steps/arrows.ts';
 import {
   arrivalOf,
   barOf,
@@ -15,19 +18,16 @@ import {
 } from '../../../shared/monitor/steps/pictures.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { electCommand, killCommand, restartCommand } from '../data/control/commands.ts';
-import type { Message } from '../data/history/messages.ts';
 import { textbookCluster } from './clusters.ts';
-import { countMessages, electionLesson, findWin, successorQuestion, suspicionOf } from './elections.ts';
+import { countMessages, electionLesson, successorQuestion, suspicionOf } from './elections.ts';
 import {
   type Context,
   type Explanation,
-  findEvent,
   formatWait,
   immediately,
   isDelivered,
   type Lesson,
   labelsOf,
-  messagesOf,
   type Part,
   type Roles,
   type Step,
@@ -40,20 +40,27 @@ const leaderStep = ({ leader, members }: Roles): Step => ({
 
 const crashOf = ({ leader }: Roles): Layer => ({ bars: [barOf('down', leader.id, 'crashed', 0)] });
 
-interface Election extends Explanation {
+const sentFor = ({ messages }: Election, purpose: Purpose): readonly Message[] =>
+  messages.filter(({ kind }) => purposeOf(kind) === purpose);
+const arrowsOf = ({ absences }: Election, messages: readonly Message[]) =>
+  messages.map((one) => arrowOf(one, absences));
+
+interface ExplainedElection extends Explanation {
+  readonly episode: Election;
   /** The lowest node that sent ELECTION. The steps follow this node. */
   readonly starter: LessonNode;
   readonly layers: readonly Layer[];
 }
 
 /** Explains the election after the leader's crash, in five steps. */
-function findElection(context: Context): Election | undefined {
+function explainElection(context: Context): ExplainedElection | undefined {
   const { leader, members, node } = context;
-  const win = findWin(context, leader);
-  if (win === undefined) return undefined;
-  const elections = messagesOf(context, 'bully', 'request').filter(({ sentUs }) => sentUs < win.trueUs);
-  const oks = messagesOf(context, 'bully', 'reply').filter(({ sentUs }) => sentUs < win.trueUs);
-  const coordinators = messagesOf(context, 'bully', 'announcement').filter(({ from }) => from === win.node);
+  const episode = context.elections.find(({ wins }) => wins.length > 0);
+  const win = episode?.wins[0];
+  if (episode === undefined || win === undefined) return undefined;
+  const elections = sentFor(episode, 'request').filter(({ sentUs }) => sentUs < win.trueUs);
+  const oks = sentFor(episode, 'reply').filter(({ sentUs }) => sentUs < win.trueUs);
+  const coordinators = sentFor(episode, 'announcement').filter(({ from }) => from === win.node);
   const nodesOf = (ids: readonly number[]): readonly LessonNode[] => members.filter(({ id }) => ids.includes(id));
   const [starter = node(win.node), ...followers] = nodesOf(elections.map(({ from }) => from));
   const winner = node(win.node);
@@ -66,17 +73,20 @@ function findElection(context: Context): Election | undefined {
       (asking) => asking.to === id && elections.every(({ from, sentUs }) => from !== id || sentUs >= arrivalOf(asking)),
     );
   const earlyNote = followers.some(wasAsked) ? '' : ' They had noticed the crash too and started earlier.';
-  const waitedUs = win.trueUs - (findEvent(context, 'election.started', winner)?.trueUs ?? win.trueUs);
+  const waitedUs = win.trueUs - (episode.starts.find((start) => start.node === winner.id)?.atUs ?? win.trueUs);
   const without = (all: readonly Message[], some: readonly Message[]) =>
-    arrowsOf(all.filter((message) => !some.includes(message)));
+    arrowsOf(
+      episode,
+      all.filter((message) => !some.includes(message)),
+    );
   const layers: readonly Layer[] = [
-    { ...crashOf(context), arrows: arrowsOf(asked) },
-    { arrows: arrowsOf(answers) },
+    { ...crashOf(context), arrows: arrowsOf(episode, asked) },
+    { arrows: arrowsOf(episode, answers) },
     { arrows: [...without(elections, asked), ...without(oks, answers)] },
     {
       marks: [markAt(winner.id, win.trueUs, `no OK in ${formatWait(waitedUs)}`, 'wait')],
       bars: [barOf('leads', winner.id, 'leader', win.trueUs)],
-      arrows: arrowsOf(coordinators),
+      arrows: arrowsOf(episode, coordinators),
     },
     { marks: losers.map(({ id }) => markAt(id, firstOkUs(id), 'waits')) },
   ];
@@ -111,7 +121,13 @@ function findElection(context: Context): Election | undefined {
   ];
   const pictureOf = (step: number) =>
     diagramOf(members, ...layers.slice(0, step).map(withoutNames), layers[step] ?? {});
-  return { atUs: win.trueUs, starter, layers, steps: steps.map((step, i) => ({ ...step, picture: pictureOf(i) })) };
+  return {
+    atUs: win.trueUs,
+    episode,
+    starter,
+    layers,
+    steps: steps.map((step, i) => ({ ...step, picture: pictureOf(i) })),
+  };
 }
 
 const returnPart: Part = {
@@ -119,21 +135,22 @@ const returnPart: Part = {
   stepCount: 1,
   explain(context) {
     const { leader, members, node, before } = context;
-    const started = findEvent(context, 'node.started', leader);
-    const win = findEvent(context, 'election.elected', leader, (e) => e.leader === leader.id);
-    if (started === undefined || win === undefined) return undefined;
+    const episode = context.elections.find(({ winners }) => winners.includes(leader.id));
+    const startedUs = episode?.absences.findLast((absence) => absence.node === leader.id)?.toUs;
+    const win = episode?.wins.find((one) => one.node === leader.id);
+    if (episode === undefined || startedUs == null || win === undefined) return undefined;
     const successor = node(before?.leader);
-    const coordinators = messagesOf(context, 'bully', 'announcement').filter(({ from }) => from === leader.id);
-    const deposedUs = findEvent(context, 'election.stepped-down', successor)?.trueUs;
+    const coordinators = sentFor(episode, 'announcement').filter(({ from }) => from === leader.id);
+    const deposedUs = episode.leaders.findLast((period) => period.node === successor.id)?.toUs ?? undefined;
     const step = {
       rule: 'A node that comes back holds an election. If it has the highest id, it wins at once.',
       text: `${leader.label} has no higher node to ask. It sends COORDINATOR and takes over from ${successor.label}.`,
       picture: diagramOf(members, {
-        arrows: arrowsOf(coordinators),
+        arrows: arrowsOf(episode, coordinators),
         // The restart and the win may have the same time.
-        marks: [markAt(leader.id, started.trueUs - 1, 'restarts')],
+        marks: [markAt(leader.id, startedUs - 1, 'restarts')],
         bars: [
-          barOf('down', leader.id, '', 0, started.trueUs - 1),
+          barOf('down', leader.id, '', 0, startedUs - 1),
           barOf('leads', successor.id, '', 0, deposedUs),
           barOf('leads', leader.id, 'leader', win.trueUs),
         ],
@@ -155,7 +172,7 @@ export const leaderCrashLesson: Lesson = {
       commands: ({ leader }) => [killCommand(leader.name)],
       stepCount: 6,
       explain(context) {
-        const election = findElection(context);
+        const election = explainElection(context);
         const suspicion = suspicionOf(context, election?.starter);
         if (suspicion === undefined || election === undefined) return undefined;
         const step = {
@@ -182,14 +199,14 @@ export const bullyLesson: Lesson = {
       commands: ({ leader }) => [killCommand(leader.name), electCommand('p5')],
       stepCount: 7,
       explain(context) {
-        const election = findElection(context);
+        const election = explainElection(context);
         if (election === undefined) return undefined;
-        const delivered = messagesOf(context, 'bully').filter(isDelivered);
+        const delivered = election.episode.messages.filter(isDelivered);
         const count = {
           text: 'The election is over. These messages were delivered. The lower the initiator’s id, the more messages are needed.',
           picture: diagramOf(context.members, {
             bars: election.layers.flatMap(({ bars = [] }) => bars),
-            arrows: arrowsOf(delivered),
+            arrows: arrowsOf(election.episode, delivered),
           }),
           working: [countMessages(delivered)],
           answer: `${delivered.length}`,

@@ -54,7 +54,8 @@ const isWin = (event: ConsoleEvent): event is Win => event.kind === 'election.el
 export const findWin = ({ events }: Context, except?: LessonNode): Win | undefined =>
   events.filter(isWin).find((e) => e.node !== except?.id);
 
-export const countMessages = (messages: readonly Message[]): string => sumMessages(messages.map(messageName));
+export const countMessages = (messages: readonly Pick<Message, 'kind'>[]): string =>
+  sumMessages(messages.map(messageName));
 
 export const successorQuestion = ({ leader, members }: Roles, fault: string): Step => ({
   text: `Suppose that the leader, ${leader.label}, ${fault}. Which node leads next?`,

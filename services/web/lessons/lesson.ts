@@ -8,7 +8,7 @@ import type { Purpose } from '../../../shared/core/descriptor.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
 import type { ConsoleEvent, ConsoleEventOf, SetupView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { correctionOf } from '../../../shared/monitor/journal/corrections.ts';
-import type { Decision } from '../../../shared/monitor/journal/episodes.ts';
+import type { Decision, Election } from '../../../shared/monitor/journal/episodes.ts';
 import { findAlgorithm, purposeOf, senderOf } from '../../../shared/monitor/sentences/algorithms.ts';
 import { formatterFor } from '../../../shared/monitor/sentences/arithmetic.ts';
 import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
@@ -44,6 +44,7 @@ export interface Context extends Roles {
   readonly events: readonly ConsoleEvent[];
   readonly messages: readonly Message[];
   readonly states: readonly TimedState[];
+  readonly elections: readonly Election[];
 }
 
 /** One screen of a lesson. */
@@ -132,7 +133,7 @@ export function assignRoles({ nodes, leader, setup }: StateView): Roles | undefi
 /** Explains a part from the run since `sinceUs`. */
 export const explainPart = (
   part: Part,
-  { events, messages, snapshots }: Store,
+  { events, messages, snapshots, journal }: Store,
   roles: Roles,
   sinceUs: number,
   untilUs: number,
@@ -144,6 +145,9 @@ export const explainPart = (
     events: events.between(sinceUs, untilUs),
     messages: messages.between(sinceUs, untilUs).filter(({ sentUs }) => sentUs >= sinceUs),
     states: snapshots.between(sinceUs, untilUs).filter(({ atUs }) => atUs >= sinceUs && atUs <= untilUs),
+    elections: journal.episodes
+      .filter((one) => one.kind === 'election')
+      .filter(({ fromUs }) => fromUs >= sinceUs && fromUs <= untilUs),
   });
 
 /** Creates a part that waits for nothing. */
@@ -191,7 +195,7 @@ export function figuresOf(
   return explainCorrection(correction, cast).story.steps.map(({ picture, working = [] }) => ({ picture, working }));
 }
 
-export const isDelivered = ({ outcome }: Message): boolean => outcome === 'received';
+export const isDelivered = ({ outcome }: Pick<Message, 'outcome'>): boolean => outcome === 'received';
 
 export const labelsOf = (nodes: readonly LessonNode[]): string => formatAll(nodes.map(({ label }) => label));
 
