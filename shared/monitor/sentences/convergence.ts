@@ -68,6 +68,9 @@ const maxFarReturns = 5;
 export const convergenceWordings = {
   convergence: ({ spread, ending }: { spread: Spread; ending: Ending | null }, nameOf) =>
     ending === null ? describeSpread(spread, nameOf) : `${describeSpread(spread, nameOf)}; ${describeEnding(ending)}`,
+  'offset-key': () => 'A clock that is ahead of true time has a positive offset',
+  'device-key': () => 'A dashed curve is a device',
+  'marks-key': () => 'Each grey line or tick at the top is a change. The table below names them all',
   'far-returns'({ clocks }: { clocks: readonly { node: number; us: number }[] }, nameOf) {
     const named = clocks.slice(0, maxFarReturns).map(({ node, us }) => `${nameOf(node)} at ${formatOffset(us)}`);
     const more = clocks.length > named.length ? [`${clocks.length - named.length} more`] : [];

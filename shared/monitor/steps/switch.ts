@@ -8,9 +8,13 @@ import { draftGroups, labelled } from './arrows.ts';
 import { drawMarks } from './periods.ts';
 import { type Cast, type StoryStep, type Teller, wordDraft } from './story.ts';
 
+const findMissing = ({ events }: Switch, { nodes }: Cast): readonly number[] =>
+  nodes.flatMap(({ id, role }) => (role === 'member' && events.every(({ node }) => node !== id) ? id : []));
+
 /** The steps, and then the whole picture. A history does not record the messages of a switch. */
-function tell({ cause, events, absences }: Switch, { nodes, nameOf }: Cast): readonly StoryStep[] {
-  const lanes = nodes.filter(({ role }) => role === 'member');
+function tell(episode: Switch, cast: Cast): readonly StoryStep[] {
+  const { cause, events, absences } = episode;
+  const lanes = cast.nodes.filter(({ role }) => role === 'member');
   const marks = events.map(
     ({ kind, node, trueUs }): Mark => ({
       node,
@@ -20,14 +24,15 @@ function tell({ cause, events, absences }: Switch, { nodes, nameOf }: Cast): rea
     }),
   );
   const picture = drawMarks(lanes, marks, absences);
-  const missing = lanes.map(({ id }) => id).filter((id) => events.every(({ node }) => node !== id));
+  const missing = findMissing(episode, cast);
   const rest: readonly Fact[] = missing.length === 0 ? [] : [{ kind: 'not-switched', nodes: missing }];
   const text: readonly Fact[] = [{ kind: 'change', change: cause }, ...rest];
-  return [...draftGroups(picture), { text, picture }].map((draft) => wordDraft(draft, nameOf));
+  return [...draftGroups(picture), { text, picture }].map((draft) => wordDraft(draft, cast.nameOf));
 }
 
 export const switchTeller: Teller<Switch> = {
   headline: ({ cause }, { nameOf }) => describeChangeInFull(cause, nameOf),
-  figures: (episode, cast) => tell(episode, cast).slice(-1),
+  // If every member switched, a diagram would add nothing to the headline.
+  figures: (episode, cast) => (findMissing(episode, cast).length === 0 ? [] : tell(episode, cast).slice(-1)),
   story: (episode, cast) => ({ title: 'A switch', steps: tell(episode, cast) }),
 };

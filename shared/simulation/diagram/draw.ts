@@ -39,9 +39,9 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
   const raisedHeight = headings?.some(({ isRaised }) => isRaised) ? textHeight : 0;
   // Without headings, the texts of the marks need space above the first lane and below the last.
   const top = headings === undefined ? textHeight + 10 : raisedHeight + 2 * textHeight + 8;
-  const hasTextBelow = headings === undefined || marks.some(({ effect }) => effect !== undefined);
   const bottom =
-    (hasTextBelow ? textHeight + 10 : Math.max(10, textHeight / 2 + 2)) + (times === undefined ? 0 : textHeight + 4);
+    (headings === undefined ? textHeight + 10 : Math.max(10, textHeight / 2 + 2)) +
+    (times === undefined ? 0 : textHeight + 4);
   const gaps = Math.max(1, lanes.length - 1);
   const laneHeight = Math.max(
     laneHeights.min * fontSize,
@@ -174,6 +174,11 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
 
   function labelMark({ node, x, kind, text, effect = '', isFaint }: PlacedMark): string {
     if (kind === 'wait') return '';
+    // Below headings the lanes are close, and a text between two of them could belong to either.
+    if (headings !== undefined && effect !== '') {
+      const box = boxOf(effect, x, yOf(node));
+      return drawBacking({ ...box, height: 9 }) + drawText(effect, box, colourOf(node), { 'font-weight': 700 });
+    }
     const fill = colour(kind === 'crash' ? 'bad' : isFaint ? 'soft' : 'text');
     return labelLane(text, x, node, -1, fill) + labelLane(effect, x, node, 1, colour('text'), { 'font-weight': 700 });
   }

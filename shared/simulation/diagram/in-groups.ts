@@ -1,7 +1,7 @@
 /**
  * Lays out a step diagram one group of messages after another, as a textbook draws an election. When several nodes
- * start at once, their messages cross and cannot be followed. Here each message arrives within its step. A step still
- * comes after every message that its sender had received.
+ * start at once, their messages cross and cannot be followed. Here each message arrives within its step, unless it misses
+ * its receiver's timeout. A step still comes after every message that its sender had received.
  */
 import { waitWidthOf } from './draw.ts';
 import { textWidth } from './labels.ts';
@@ -177,6 +177,12 @@ export function layOutInGroups(
   );
   const extentOf = (step: Step): Extent => extents[steps.indexOf(step)] as Extent;
   const middleOf = (step: Step): number => (extentOf(step).fromX + extentOf(step).toX) / 2;
+  function arrivalXOf(step: Step, { to, sentUs, endUs, outcome }: Arrow): number {
+    const isMissed = ({ kind, node, atUs }: Mark): boolean =>
+      kind === 'wait' && node === to && sentUs < atUs && atUs < endUs;
+    const wait = outcome === 'received' ? steps.findLast(({ marks }) => marks.some(isMissed)) : undefined;
+    return Math.max(extentOf(step).toX, extentOf(wait ?? step).toX);
+  }
   const shown = steps.slice(0, count);
   const shownX = count < steps.length ? Math.max(stepWidths.min, sum(widths.slice(0, count))) : endX;
 
@@ -203,7 +209,9 @@ export function layOutInGroups(
     lanes: diagram.lanes,
     width: endX,
     headingSize: fontSize * scale,
-    arrows: shown.flatMap((step) => step.arrows.map((arrow) => ({ ...arrow, ...extentOf(step), label: '' }))),
+    arrows: shown.flatMap((step) =>
+      step.arrows.map((arrow) => ({ ...arrow, ...extentOf(step), toX: arrivalXOf(step, arrow), label: '' })),
+    ),
     marks: shown.flatMap((step) =>
       step.marks.map((mark) => ({ ...mark, x: middleOf(step), text: step.kind === 'wait' ? mark.text : '' })),
     ),

@@ -26,7 +26,6 @@ export interface Figure extends Omit<StoryStep, 'picture'> {
 const width = 800;
 const fontSize = 13;
 const chartWidth = 720;
-const chartCaption = 'A clock that is ahead of true time has a positive offset. A dashed line is a device.';
 /** A printer would make the page's background grey. */
 const colour = (name: string): string => (name === 'panel' ? 'white' : (lightPalette[name] ?? 'none'));
 
@@ -69,5 +68,5 @@ export function drawOffsets(run: ReportedRun): Figure | undefined {
   const chart = chartOfRun(run, run.cast, run.startUs);
   if (chart === undefined) return undefined;
   const svg = drawChart(chart, { width: chartWidth, height: 400, colour, maxMarkRows: 6 });
-  return { svg, text: '', note: `${chartCaption} ${describeFacts(chart.omissions, run.cast.nameOf)}`.trim() };
+  return { svg, text: '', note: describeFacts(chart.notes, run.cast.nameOf) };
 }

@@ -5,10 +5,11 @@ import { describeDuration, formatElapsed } from '../../core/text/duration.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import { wallTimeAt } from '../../core/wall-clock.ts';
 import type { RuntimeName } from '../../monitor/frames/live-frames.ts';
-import type { Episode } from '../../monitor/journal/episodes.ts';
+import type { Convergence, Episode } from '../../monitor/journal/episodes.ts';
 import { describeSetup, titleOf } from '../../monitor/sentences/algorithms.ts';
 import { describeChange, describeChangeInFull } from '../../monitor/sentences/changes.ts';
 import { closeUpKey } from '../../monitor/sentences/convergence.ts';
+import { damageSentence, describeGap } from '../../monitor/sentences/gaps.ts';
 import { tellerOf } from '../../monitor/steps/tell.ts';
 import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import { type Entry, keepTogether, tag, writeGiven } from '../exercises/record.ts';
@@ -33,15 +34,27 @@ const places: Readonly<Record<RuntimeName, string>> = {
   browser: 'in the simulator',
 };
 
+/** The algorithm with which the clocks began, and each that a switch brought in before they agreed. */
+export function clockAlgorithmsOf(
+  { setup, fromUs, togetherUs, toUs }: Convergence,
+  { episodes }: ReportedRun,
+): readonly string[] {
+  const switches = episodes.filter(
+    (one) => one.kind === 'switch' && fromUs < one.fromUs && one.fromUs <= (togetherUs ?? toUs),
+  );
+  const names = [setup, ...switches.map((one) => one.setup)].flatMap((one) => one?.clock ?? []);
+  return names.filter((name, i) => name !== names[i - 1]);
+}
+
 /** `Election (Bully): sols won in 120 ms; …` */
-export function nameEpisode(episode: Episode, { cast }: ReportedRun): string {
-  const { kind, setup } = episode;
-  const headline = tellerOf(episode).headline(episode, cast);
-  const name = (part: string, algorithm?: string | null): string =>
-    `${part}${algorithm ? ` (${titleOf(algorithm)})` : ''}: ${headline}`;
-  if (kind === 'partition' || kind === 'switch') return headline;
-  if (kind === 'convergence') return name('Clocks', setup?.clock);
-  return kind === 'election' ? name('Election', setup?.election) : name('Lock', setup?.mutex);
+export function nameEpisode(episode: Episode, run: ReportedRun): string {
+  const headline = tellerOf(episode).headline(episode, run.cast);
+  const name = (part: string, algorithms: readonly string[]): string =>
+    `${part}${algorithms.length === 0 ? '' : ` (${algorithms.map(titleOf).join(', then ')})`}: ${headline}`;
+  if (episode.kind === 'partition' || episode.kind === 'switch') return headline;
+  if (episode.kind === 'convergence') return name('Clocks', clockAlgorithmsOf(episode, run));
+  if (episode.kind === 'election') return name('Election', [episode.algorithm]);
+  return name('Lock', episode.setup?.mutex ? [episode.setup.mutex] : []);
 }
 
 function describeTime(run: ReportedRun, atUs: number): string {
@@ -73,10 +86,11 @@ function writeCluster(run: ReportedRun): string {
   return keepTogether('<h2>The cluster</h2>', writeGiven(facts.filter(([, text]) => text !== '')));
 }
 
-function listGaps({ episodes, changes, droppedEpisodes, droppedChanges }: ReportedRun, leftOut: number): string[] {
-  const gaps: string[] = [];
+function listGaps(run: ReportedRun, leftOut: number): string[] {
+  const { episodes, changes, droppedEpisodes, droppedChanges } = run;
+  const gaps = run.isDamaged ? [damageSentence] : [];
   const hasStart = droppedChanges > 0 || changes.some(({ kind }) => kind === 'started');
-  if (!hasStart || episodes.some((episode) => episode.kind === 'convergence' && episode.origin === 'console'))
+  if (!hasStart || episodes.find((episode) => episode.kind === 'convergence')?.origin === 'console')
     gaps.push('The recording began after the cluster had started. Here, “the start” is that of the recording.');
   if (droppedEpisodes > 0) gaps.push(`The run was long, so this lacks ${pluralise(droppedEpisodes, 'older episode')}.`);
   if (droppedChanges > 0) gaps.push(`The table lacks ${pluralise(droppedChanges, 'older change')}.`);
@@ -85,16 +99,16 @@ function listGaps({ episodes, changes, droppedEpisodes, droppedChanges }: Report
 }
 
 function writeChanges(run: ReportedRun): readonly string[] {
-  if (run.changes.length === 0) return [];
+  const lines = [
+    ...run.changes.map((change) => ({ atUs: change.fromUs, text: describeChangeInFull(change, run.cast.nameOf) })),
+    ...run.gaps.map((gap) => ({ atUs: gap.fromUs, text: describeGap(gap) })),
+  ].sort((a, b) => a.atUs - b.atUs);
+  if (lines.length === 0) return [];
   const writeRow = (name: string, cells: readonly (string | undefined)[]): string =>
     `<tr>${cells.map((cell) => (cell === undefined ? '' : tag(name, cell))).join('')}</tr>`;
   const timeHeading = run.wall === undefined ? undefined : 'Time (UTC)';
-  const rows = run.changes.map((change) =>
-    writeRow('td', [
-      timeOfDayIn(run, change.fromUs),
-      formatElapsed(change.fromUs - run.startUs),
-      describeChangeInFull(change, run.cast.nameOf),
-    ]),
+  const rows = lines.map(({ atUs, text }) =>
+    writeRow('td', [timeOfDayIn(run, atUs), formatElapsed(atUs - run.startUs), text]),
   );
   const head = `<thead>${writeRow('th', [timeHeading, 'Since the start', 'Change'])}</thead>`;
   return ['<h2>What was changed</h2>', '<table class="changes">', head, ...rows, '</table>'];

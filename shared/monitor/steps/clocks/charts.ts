@@ -108,15 +108,19 @@ function omitFarReturns(
   };
 }
 
-/** Returns `undefined` if no clock has run yet. `omissions` say what the chart leaves out. */
+/** Returns `undefined` if no clock has run yet. `notes` explain the chart, and say what it leaves out. */
 export function chartOfRun(
   journal: JournalPart,
   cast: Cast,
   startUs = 0,
-): (ChartPicture & { readonly omissions: readonly Fact[] }) | undefined {
+): (ChartPicture & { readonly notes: readonly Fact[] }) | undefined {
   const { samples, omissions } = omitFarReturns(samplesOfRun(journal), journal.episodes, cast);
   const changes = journal.changes.filter((change, i) => (change.kind !== 'started' || i > 0) && !isEmptySwitch(change));
   const { starts = [] } = journal.episodes.find((episode) => episode.kind === 'convergence') ?? {};
   if (samples.length === 0) return undefined;
-  return { ...chartOf({ fromUs: startUs, samples, starts }, 'start', changes, cast), omissions };
+  const chart = chartOf({ fromUs: startUs, samples, starts }, 'start', changes, cast);
+  const notes: Fact[] = [{ kind: 'offset-key' }];
+  if (chart.lines.some(({ isDevice }) => isDevice)) notes.push({ kind: 'device-key' });
+  if (changes.length > 0) notes.push({ kind: 'marks-key' });
+  return { ...chart, notes: [...notes, ...omissions] };
 }

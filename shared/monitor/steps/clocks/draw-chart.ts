@@ -21,7 +21,7 @@ export interface ChartStyle {
 export const fontSize = 13;
 export const rowHeight = 16;
 const minTickDistance = 22;
-/** The labels of the marks take at most this many rows. A mark whose label has no place keeps its tooltip. */
+/** The labels of the marks take at most this many rows. A mark whose label has no place is only a tick, with a tooltip. */
 const maxMarkRows = 4;
 /** Clocks that agree are drawn as one line, so the axis covers at least this range, in microseconds. */
 const minRangeUs = 20_000;
@@ -116,7 +116,7 @@ export function drawChart(chart: ChartPicture, style: ChartStyle): string {
     const fromY = isShown ? box.y + rowHeight / 2 : top - 8;
     if (isShown) topLabels.push(box);
     if (fromY < top - 12) place([{ x, y: (fromY + top) / 2 + 1, width: 0, height: top - fromY }]);
-    const line = { d: `M${x} ${fromY}V${bottom}`, stroke: colour('faint'), 'stroke-dasharray': '3 3' };
+    const line = { d: `M${x} ${fromY}V${isShown ? bottom : top - 2}`, stroke: colour('faint') };
     const tooltip = element('title', {}, escapeXml(text));
     return element('path', line, tooltip) + (isShown ? drawText(text, box.x, box.y, 'middle') : '');
   }

@@ -1,5 +1,7 @@
 /** Every arrow and every fact of the elections, partitions, switches and changes agrees with the history. */
 import { expect, it } from 'vitest';
+import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
+import { layOutInGroups } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { expectTrueChanges } from '../../../helpers/swarm/change-oracle.ts';
 import { journalRun, randomJournalRun } from '../../../helpers/swarm/journal-run.ts';
 import { expectTrueTelling, isLeaderEpisode } from '../../../helpers/swarm/leader-oracle.ts';
@@ -74,4 +76,15 @@ it('does not say that a leader went down at its pause, or responded before it wa
   const steps = stepsOf(5, check(journalRun(['4s pause master', '5100ms kill master'], { spanS: 8 })));
   expect(steps).toEqual(expect.arrayContaining(['is-paused', 'goes-down']));
   expect(steps).not.toContain('responds-again');
+});
+
+it('tells an OK that misses its timeout as too late, and draws its arrival after the wait', () => {
+  const run = journalRun(['4s delay master:sols constant:150ms 2s', '4500ms elect sols'], { spanS: 7 });
+  const election = run.journal.episodes.find(({ kind, fromUs }) => kind === 'election' && fromUs === 4.5e6);
+  expect(stepsOf(4, expectTrueTelling(run, election))).toContain('gets-late-reply');
+  const [{ picture }] = tellerOf(election).figures(election, run.cast, 800);
+  const { arrows, marks } = layOutInGroups(picture.diagram, picture.groups, 800, 13);
+  const ok = arrows.find(({ from, to }) => from === 5 && to === 4);
+  const wait = marks.find(({ kind }) => kind === 'wait');
+  expect([ok.fromX < wait.x, wait.x < ok.toX]).toEqual([true, true]);
 });
