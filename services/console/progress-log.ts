@@ -4,16 +4,16 @@
  * becomes `bug`.
  */
 
-import type { NodeState } from '../../shared/core/node-state.ts';
 import { describeDuration } from '../../shared/core/text/duration.ts';
 import type { Duration } from '../../shared/core/time.ts';
-import { describeSplitBrain } from '../../shared/monitor/frames/leaders.ts';
 import type { ElectionView, SetupView, StateView } from '../../shared/monitor/frames/live-frames.ts';
+import { leadershipOf, nodeTransitionsBetween } from '../../shared/monitor/frames/transitions.ts';
 import { absentNodesOf } from '../../shared/monitor/frames/waits.ts';
 import { titleOf } from '../../shared/monitor/sentences/algorithms.ts';
 import { describeCircumstances } from '../../shared/monitor/sentences/caveats.ts';
 import { partNames } from '../../shared/monitor/sentences/changes.ts';
-import { describeLastResult } from '../../shared/monitor/sentences/election.ts';
+import { describeLastResult } from '../../shared/monitor/sentences/election-result.ts';
+import { describeTransition } from '../../shared/monitor/sentences/transitions.ts';
 import { judgeClocks, keyOfObstacle } from '../../shared/runtime/clock-agreement.ts';
 import type { Choice } from '../../shared/runtime/node/setup.ts';
 import { formatChoice } from '../../shared/runtime/node/switch-arguments.ts';
@@ -37,8 +37,8 @@ export function progressLogger(
   nowMs: () => number = () => performance.now(),
   restartCommandOf: (node: string) => string | undefined = () => undefined,
 ): (state: StateView) => void {
-  /** The last state of each node that has run. */
-  const states = new Map<string, NodeState>();
+  let previous: StateView | undefined;
+  const nodesThatRan = new Set<string>();
   let statusDueMs = nowMs() + statusEveryMs;
   let urlDueMs = nowMs() + urlEveryMs;
   let hasStatus = false;
@@ -56,14 +56,15 @@ export function progressLogger(
     for (const text of circumstances) if (!before.includes(text)) log.warn(text);
   }
 
-  function logNodeChanges({ nodes }: StateView): void {
-    for (const { name, state } of nodes) {
-      const before = states.get(name);
-      if (state === before || state === 'starting' || (before === undefined && state !== 'running')) continue;
-      states.set(name, state);
-      if (state !== 'running') log.warn({ peer: name }, `${name} is ${state}`);
-      else if (before !== undefined) log.info({ peer: name }, `${name} is up again`);
+  /** A start is logged only once it has succeeded, and only if it is not the node's first. */
+  function logNodeChanges(after: StateView): void {
+    for (const transition of nodeTransitionsBetween(previous, after)) {
+      const { name, before, state } = transition;
+      if (nodesThatRan.has(name) && (state === 'running' || ![before, state].includes('starting')))
+        log[state === 'running' ? 'info' : 'warn']({ peer: name }, describeTransition(transition));
     }
+    for (const { name, state } of after.nodes) if (state === 'running') nodesThatRan.add(name);
+    previous = after;
   }
 
   /** Such a node's container still runs, so `docker compose start` would do nothing. */
@@ -149,7 +150,8 @@ export function progressLogger(
   };
 }
 
-function logStatus(log: Logger, { leader, spreadUs, nodes, mutex }: StateView): void {
+function logStatus(log: Logger, cluster: StateView): void {
+  const { leader, spreadUs, nodes, mutex } = cluster;
   const absent = nodes.filter(({ up }) => !up);
   const down = absent.map(({ name }) => name);
   const absences = [...new Set(absent.map(({ state }) => state))].map((state) => {
@@ -157,13 +159,8 @@ function logStatus(log: Logger, { leader, spreadUs, nodes, mutex }: StateView): 
     return `${names.join(', ')} ${names.length === 1 ? 'is' : 'are'} ${state}`;
   });
   const neededByLock = absentNodesOf(mutex?.obstacle);
-  const splitBrain = describeSplitBrain({ nodes });
   const parts = [
-    splitBrain !== undefined
-      ? `there are ${splitBrain}`
-      : leader === null
-        ? 'there is no leader'
-        : `the leader is ${leader}`,
+    describeTransition(leadershipOf({ ...cluster, term: null })),
     ...(spreadUs === null ? [] : [`the members' clocks are ${describeDuration(spreadUs)} apart (spread)`]),
     ...absences,
     ...(neededByLock.length === 0 ? [] : [`the lock is waiting for ${neededByLock.join(', ')}`]),

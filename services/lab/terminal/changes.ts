@@ -1,10 +1,10 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
 
 import { causesOf } from '../../../shared/checkers/verdict.ts';
-import { termNumberOf } from '../../../shared/core/protocol.ts';
 import { describeDuration } from '../../../shared/core/text/duration.ts';
-import { describeSplitBrain } from '../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { transitionsBetween } from '../../../shared/monitor/frames/transitions.ts';
+import { describeTransition } from '../../../shared/monitor/sentences/transitions.ts';
 import { judgeClocks, keyOfObstacle } from '../../../shared/runtime/clock-agreement.ts';
 import { describeInFull, stoppedTitle } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { areSynchronised, shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
@@ -12,33 +12,20 @@ import { areSynchronised, shownStatusOf, syncStatusWords } from '../../../shared
 /** If there is no earlier state, the leader and every verdict other than `holds` count as changes. */
 export function changesOf(before: StateView | undefined, after: StateView): readonly string[] {
   return [
-    ...leaderChange(before, after),
-    ...nodeChanges(before, after),
+    ...transitionsBetween(before, after).map(describeTransition),
+    ...statusChanges(before, after),
     ...verdictChanges(before, after),
     ...violationChanges(before, after),
     ...synchronisationChange(before, after),
   ];
 }
 
-function leaderChange(before: StateView | undefined, after: StateView): readonly string[] {
-  const description = describeLeaders(after);
-  return description === describeLeaders(before ?? { nodes: [], leader: null, term: null }) ? [] : [description];
-}
-
-function describeLeaders(state: Pick<StateView, 'nodes' | 'leader' | 'term'>): string {
-  const splitBrain = describeSplitBrain(state);
-  if (splitBrain !== undefined) return `there are ${splitBrain}`;
-  return state.leader === null
-    ? 'there is no leader'
-    : `${state.leader} leads (term ${termNumberOf(state.term) ?? '-'})`;
-}
-
-function nodeChanges(before: StateView | undefined, after: StateView): readonly string[] {
+/** The clocks of the nodes that ran in both states. */
+function statusChanges(before: StateView | undefined, after: StateView): readonly string[] {
   return after.nodes.flatMap((node) => {
     const { name, role, up } = node;
     const previous = before?.nodes.find((other) => other.name === name);
-    if (previous === undefined) return [];
-    if (previous.state !== node.state) return [`${name} is ${up ? 'up and running' : node.state}`];
+    if (previous?.state !== node.state) return [];
     const status = shownStatusOf(node, after);
     return up && role !== 'ledger' && shownStatusOf(previous, before) !== status
       ? [`${name} is ${syncStatusWords[status]}`]

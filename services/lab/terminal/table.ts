@@ -11,7 +11,7 @@ import { describeSplitBrain, findRivals, leadersOf } from '../../../shared/monit
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { explainWaits } from '../../../shared/monitor/frames/waits.ts';
 import { caveatsOf, describeCheckDelay, summarisedVerdictsOf } from '../../../shared/monitor/sentences/caveats.ts';
-import { describeLastElection } from '../../../shared/monitor/sentences/election.ts';
+import { describeLastElection } from '../../../shared/monitor/sentences/election-result.ts';
 import { judgeClocks } from '../../../shared/runtime/clock-agreement.ts';
 import { describeInFull, stoppedTitle } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';

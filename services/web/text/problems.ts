@@ -1,7 +1,6 @@
 /** Parts of the sentences about violations. */
 
 import type { Problem } from '../../../shared/checkers/standing.ts';
-import { describeDuration } from '../../../shared/core/text/duration.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { violationTitleOf } from './violation-titles.ts';
 
@@ -17,7 +16,7 @@ export function describeOngoing(
   if (worst === undefined) return '';
   const kind =
     worst.verdict === 'bug' ? 'A bug' : worst.verdict === 'inconclusive' ? 'Possibly a bug' : 'Expected after a fault';
-  const age = checkDelayUs > 0 ? `, ${describeDuration(checkDelayUs)} ago` : '';
+  const age = checkDelayUs > 0 ? ', at the last check' : '';
   const title = violationTitleOf(worst.of.rule);
   return `${kind}${age}: ${title.charAt(0).toLowerCase()}${title.slice(1)}.`;
 }

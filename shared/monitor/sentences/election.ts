@@ -1,33 +1,14 @@
 /** The cause, the steps on a ring, the cost and the result of an election. */
 
-import { termNumberOf } from '../../core/protocol.ts';
 import type { Reason } from '../../core/reasons.ts';
-import { describeDuration } from '../../core/text/duration.ts';
 import type { NameOf } from '../../core/text/names.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import { describeReason } from '../../runtime/sentences/reasons.ts';
-import type { ElectionView } from '../frames/live-frames.ts';
 import type { Change, Cut } from '../journal/episodes.ts';
 import { describeChangeInFull, describeCuts } from './changes.ts';
-import { formatCount, formatTimeSpan } from './format.ts';
+import { describeResult, type ElectionResult } from './election-result.ts';
+import { formatTimeSpan } from './format.ts';
 import type { Ids, Wordings } from './wordings.ts';
-
-/** The journal has the id of each node, and a state has its name. */
-interface ElectionResult<Node = number> {
-  readonly winners: readonly Node[];
-  /** The winners' terms. A heading leaves them out. */
-  readonly terms: readonly (number | string)[];
-  /** The time until the last node accepted a winner, if it is told. */
-  readonly durationUs: number | null;
-  readonly sent: number;
-  /** The formulas count these. */
-  readonly delivered: number;
-  readonly isPartial: boolean;
-  /** The other members that still led when it was decided. */
-  readonly rivals: readonly Node[];
-  /** Whether it was held in a partition, and if it has rivals, whether they were all on another side. */
-  readonly isPartitioned: boolean;
-}
 
 interface Hop {
   readonly from: number;
@@ -37,44 +18,6 @@ interface Hop {
   readonly hasGrown: boolean;
   /** `state` is that of a node that does not run. */
   readonly skipped: readonly { readonly node: number; readonly state: string | undefined }[];
-}
-
-const maxNamedInitiators = 3;
-
-/** `sols won term 2 in 120 ms; 20 messages sent, 15 delivered` */
-function describeResult<Node>(
-  { winners, terms, durationUs, sent, delivered, isPartial, rivals, isPartitioned }: ElectionResult<Node>,
-  nameOf: (node: Node) => string,
-  formatSpan: (us: number) => string,
-): string {
-  const term = terms.length === 0 ? '' : ` ${terms.length === 1 ? 'term' : 'terms'} ${formatAll(terms)}`;
-  const time = isPartial || !durationUs ? '' : ` in ${formatSpan(durationUs)}`;
-  const clauses = [winners.length === 0 ? 'no node won' : `${formatAll(winners.map(nameOf))} won${term}${time}`];
-  const messages = `${formatCount(sent)} ${sent === 1 ? 'message' : 'messages'}`;
-  if (isPartial) clauses.push('only partly recorded');
-  else if (delivered === sent) clauses.push(`${messages} delivered`);
-  else clauses.push(`${messages} sent, ${formatCount(delivered)} delivered`);
-  const others = formatAll(rivals.map(nameOf));
-  if (rivals.length > 0)
-    clauses.push(isPartitioned ? `${others} still led across the partition` : `${others} still led`);
-  else if (isPartitioned) clauses.push('the network was partitioned');
-  return clauses.join('; ');
-}
-
-/** The result of a state's last election, for a log or a terminal. A state has the term of only one winner. */
-export function describeLastResult(election: ElectionView): string {
-  const { winners, term, durationUs, sent, delivered } = election;
-  const isPartial = election.isPartial === true;
-  const terms = winners.length === 1 ? [termNumberOf(term) ?? '-'] : [];
-  const result = { winners, terms, durationUs, sent, delivered, isPartial, rivals: [], isPartitioned: false };
-  return describeResult(result, (name) => name, describeDuration);
-}
-
-/** `kmc started an election: sols won term 2 in 120 ms; 20 messages delivered` */
-export function describeLastElection(election: ElectionView): string {
-  const { initiators } = election;
-  const who = initiators.length > maxNamedInitiators ? `${initiators.length} nodes` : formatAll(initiators);
-  return `${who || 'a node'} started an election: ${describeLastResult(election)}`;
 }
 
 export function describeLeaders(ids: readonly number[], nameOf: NameOf): string {

@@ -2,7 +2,7 @@
 import pino from 'pino';
 import { expect, it } from 'vitest';
 import { progressLogger } from '../../../services/console/progress-log.ts';
-import { describeLastResult } from '../../../shared/monitor/sentences/election.ts';
+import { describeLastResult } from '../../../shared/monitor/sentences/election-result.ts';
 import { nodeView, stateView } from '../../helpers/unit/frames.ts';
 
 const url = 'http://127.0.0.1:8080/#token=secret';
@@ -68,7 +68,7 @@ it('logs once that a node is down, and that it is up again', () => {
   const at = start(url);
   const without = { ...healthy, nodes: [down('kmc'), up('mit')] };
   at(0, healthy);
-  expect([at(1, without), at(2, without), at(3, healthy)]).toEqual([['kmc is down'], [], ['kmc is up again']]);
+  expect([at(1, without), at(2, without), at(3, healthy)]).toEqual([['kmc is down'], [], ['kmc is up and running']]);
 });
 
 it('does not call a paused or a starting node down', () => {

@@ -9,7 +9,7 @@ import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ElectionView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { describeLastElection } from '../../../../shared/monitor/sentences/election.ts';
+import { describeLastElection } from '../../../../shared/monitor/sentences/election-result.ts';
 import { areSynchronised } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { settingOf } from '../../../common/config/variables.ts';
 import { webUiUrl } from '../../../console/report.ts';

@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { describeLastElection } from '../../../../shared/monitor/sentences/election.ts';
+import { describeLastElection } from '../../../../shared/monitor/sentences/election-result.ts';
 import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';

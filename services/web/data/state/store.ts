@@ -15,9 +15,10 @@ import type {
   ServerFrame,
   StateView,
 } from '../../../../shared/monitor/frames/live-frames.ts';
+import { type Transition, transitionsBetween } from '../../../../shared/monitor/frames/transitions.ts';
 import { Journal } from '../../../../shared/monitor/journal/journal.ts';
+import { describeTransition } from '../../../../shared/monitor/sentences/transitions.ts';
 import { Reclaims } from '../../../../shared/runtime/sentences/reclaims.ts';
-import { transitionsBetween } from '../../text/changes.ts';
 import { Curves } from '../history/curves.ts';
 import { Events } from '../history/events.ts';
 import { Lanes } from '../history/lanes.ts';
@@ -185,8 +186,8 @@ export class Store {
       this.updateDisplay(nowMs);
   }
 
-  #announce(transitions: readonly string[]): void {
-    this.announcement.value = transitions.at(-1) ?? this.announcement.peek();
+  #announce(transitions: readonly Transition[]): void {
+    this.announcement.value = transitions.map(describeTransition).at(-1) ?? this.announcement.peek();
   }
 
   /** The backlog's bars already include its events. A page that returns has some of those events. */

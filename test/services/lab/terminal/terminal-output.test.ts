@@ -145,7 +145,7 @@ describe('in a split brain', () => {
   it('the list of changes has its start and its end', () => {
     expect(changesOf(state(), split)).toEqual([lineWith('2 leaders', 'mit', 'term 2', 'master', 'term 1')]);
     expect(changesOf(split, split)).toEqual([]);
-    expect(changesOf(split, state())).toEqual([lineWith('master', 'lead', 'term 1')]);
+    expect(changesOf(split, state())).toEqual([lineWith('leader', 'master', 'term 1')]);
   });
 });
 
@@ -153,11 +153,11 @@ describe('the list of changes', () => {
   it('is empty if nothing changed', () => expect(changesOf(state(), state({ spreadUs: 9 }))).toEqual([]));
 
   it('starts with the leader, and says if the clocks are synchronised', () => {
-    expect(changesOf(undefined, state())).toEqual([lineWith('master', 'lead', 'term 1'), allInSync]);
+    expect(changesOf(undefined, state())).toEqual([lineWith('leader', 'master', 'term 1'), allInSync]);
   });
 
   it.each<[string, Partial<StateView>, Partial<StateView>, unknown[]]>([
-    ['a new leader', {}, { leader: 'kmc', term: '2.1.7' }, [lineWith('kmc', 'lead', 'term 2')]],
+    ['a new leader', {}, { leader: 'kmc', term: '2.1.7' }, [lineWith('leader', 'kmc', 'term 2')]],
     ['no leader', {}, { leader: null, term: null }, [lineWith('no leader')]],
     ['a new incarnation of the same term', { term: '1.5.0' }, {}, []],
     ['a node that goes down', {}, { nodes: [node('kmc', down), node('master')] }, [lineWith('kmc', 'down')]],

@@ -123,14 +123,14 @@ describe('state changes', () => {
   it('are announced when the leader crashes', () => {
     change(stateView(), leaderDown, event(1, 'node.silent', { node: 2, state: 'down' }));
     catchUp();
-    expect(store.announcement.value).toBe('There is no leader');
+    expect(store.announcement.value).toBe('there is no leader');
     expect(store.shown.value?.leader).toBeNull();
   });
 
   it('are announced when the cluster recovers', () => {
     const nodes = [nodeView('kmc'), nodeView('mit', {}, { state: 'running' })];
     change(leaderDown, stateView({ leader: 'kmc', term: '2.1.7', nodes }), event(1, 'node.heard', { node: 2 }));
-    expect(store.announcement.value).toBe('kmc is the leader, term 2');
+    expect(store.announcement.value).toBe('the leader is kmc (term 2)');
   });
 
   it('do not include a term whose incarnation only became known', () => {

@@ -44,9 +44,12 @@ it.each([
 it('has a title for the violation of each invariant', () =>
   expect(Object.keys(violationTitles).sort()).toEqual(Object.keys(invariantDescriptions).sort()));
 
-it.each([held, now])('gives the age of a late check (%#)', (kind) =>
+it.each([
+  [held, '2 s ago'],
+  [now, 'at the last check'],
+])('says that a check is late (%#)', (kind, text) =>
   expect(verdictLineOf(stateView({ verdicts: [{ ...kind, rule: 'mutex.a' }], checkDelayUs: 2e6 })).text).toContain(
-    '2 s ago',
+    text,
   ),
 );
 
