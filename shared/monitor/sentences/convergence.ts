@@ -15,7 +15,17 @@ export type Spread =
   | { readonly kind: 'start'; readonly us: number; readonly peakUs: number | null }
   | { readonly kind: 'drift' | 'stop' | 'partition'; readonly us: number }
   | {
-      readonly kind: 'console' | 'scramble' | 'jump' | 'join' | 'restart' | 'resumption' | 'heal' | 'thaw';
+      readonly kind:
+        | 'console'
+        | 'scramble'
+        | 'jump'
+        | 'jumps'
+        | 'join'
+        | 'restart'
+        | 'restarts'
+        | 'resumption'
+        | 'heal'
+        | 'thaw';
       readonly us: number;
       readonly nodes: Ids;
     };
@@ -44,8 +54,10 @@ function describeSpread(spread: Spread, nameOf: NameOf): string {
     console: `The clocks were ${span} apart when the console started`,
     scramble: `The clocks were ${span} apart after a scramble`,
     jump: `The clocks were ${span} apart after ${names}’s clock jumped`,
+    jumps: `The clocks were ${span} apart after the clocks of ${names} jumped`,
     join: `The clocks were ${span} apart when ${names} started`,
     restart: `The clocks were ${span} apart when ${names} came back`,
+    restarts: `The clocks were up to ${span} apart when ${names} came back`,
     resumption: `The clocks were ${span} apart when the synchronisation was resumed`,
     heal: `The clocks were ${span} apart when the network was healed`,
     thaw: `The clocks were ${span} apart when a frozen clock ran again`,

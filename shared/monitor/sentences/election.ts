@@ -1,11 +1,10 @@
 /** The cause, the steps on a ring, the cost and the result of an election. */
 
 import type { Reason } from '../../core/reasons.ts';
-import type { NameOf } from '../../core/text/names.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import { describeReason } from '../../runtime/sentences/reasons.ts';
-import type { Change, Cut } from '../journal/episodes.ts';
-import { describeChangeInFull, describeCuts } from './changes.ts';
+import type { Change } from '../journal/episodes.ts';
+import { describeChangeInFull } from './changes.ts';
 import { describeResult, type ElectionResult } from './election-result.ts';
 import { formatTimeSpan } from './format.ts';
 import type { Ids, Wordings } from './wordings.ts';
@@ -20,11 +19,6 @@ interface Hop {
   readonly skipped: readonly { readonly node: number; readonly state: string | undefined }[];
 }
 
-export function describeLeaders(ids: readonly number[], nameOf: NameOf): string {
-  if (ids.length > 1) return `${formatAll(ids.map(nameOf))} lead at the same time`;
-  return ids[0] === undefined ? 'there is no leader' : `${nameOf(ids[0])} is the only leader`;
-}
-
 /** `10 ELECTION + 4 OK = 14 messages`, or `4 COORDINATOR messages`. `names` has one name for each message. */
 export function sumMessages(names: readonly string[]): string {
   const counts = [...new Set(names)].map((name) => `${names.filter((other) => other === name).length} ${name}`);
@@ -36,7 +30,6 @@ const sumLabels = { all: '', sent: 'sent: ', delivered: 'delivered: ', list: 'th
 
 export const electionWordings = {
   change: ({ change }: { change: Change }, nameOf) => describeChangeInFull(change, nameOf),
-  cuts: ({ cuts }: { cuts: readonly Cut[] }, nameOf) => describeCuts(cuts, nameOf),
   'election-start': ({ node, reason }: { node: number; reason: Reason }, nameOf) =>
     `${nameOf(node)} started the election: ${describeReason(reason, nameOf)}`,
   'election-running': () => 'An election is running',
@@ -45,7 +38,6 @@ export const electionWordings = {
   'election-result': (result: ElectionResult, nameOf) => describeResult(result, nameOf, formatTimeSpan),
   'partition-end': ({ afterUs }: { afterUs: number }) =>
     `The partition ended ${formatTimeSpan(afterUs)} after this election began`,
-  'leaders-afterwards': ({ leaders }: { leaders: Ids }, nameOf) => `After that, ${describeLeaders(leaders, nameOf)}`,
   'list-sent'({ from, to, name, list, hasGrown, skipped }: Hop, nameOf) {
     const names = skipped.map(({ node, state }) => (state ? `${nameOf(node)} (${state})` : nameOf(node)));
     const actions = [

@@ -4,11 +4,19 @@ import type { NameOf } from '../../core/text/names.ts';
 import { convergenceWordings } from './convergence.ts';
 import { electionWordings } from './election.ts';
 import { stepWordings } from './node-steps.ts';
+import { partitionWordings } from './partition.ts';
 import { readingWordings } from './readings.ts';
 import { roundWordings } from './round.ts';
 import type { FactOf } from './wordings.ts';
 
-const wordings = { ...stepWordings, ...electionWordings, ...convergenceWordings, ...roundWordings, ...readingWordings };
+const wordings = {
+  ...stepWordings,
+  ...electionWordings,
+  ...partitionWordings,
+  ...convergenceWordings,
+  ...roundWordings,
+  ...readingWordings,
+};
 
 export type Fact = FactOf<typeof wordings>;
 

@@ -2,31 +2,48 @@
 
 import type { NameOf } from '../../core/text/names.ts';
 import { formatAll } from '../../core/text/plural.ts';
-import type { Partition } from '../journal/episodes.ts';
+import type { Cut, Partition } from '../journal/episodes.ts';
 import { describeCuts } from './changes.ts';
 import { formatTimeSpan } from './format.ts';
+import type { Ids, Wordings } from './wordings.ts';
 
-export function describeLeaders(ids: readonly number[], nameOf: NameOf): string {
-  if (ids.length > 1) return `${formatAll(ids.map(nameOf))} lead at the same time`;
-  return ids[0] === undefined ? 'there is no leader' : `${nameOf(ids[0])} is the only leader`;
+/** `isRest` is set for the cuts that are left after one of several partitions has ended. */
+type Cuts = { cuts: readonly Cut[]; isRest?: boolean };
+type Rivals = NonNullable<Partition['rivals']>;
+
+const moments = {
+  beginning: 'At that moment',
+  heal: 'At that moment',
+  'still-cut': 'With the links still cut',
+  end: 'At the end of the partition',
+  afterwards: 'After that',
+} as const;
+
+function describeLeaders({ moment, leaders }: { moment: keyof typeof moments; leaders: Ids }, nameOf: NameOf): string {
+  const names = formatAll(leaders.map(nameOf));
+  if (leaders.length > 1) return `${moments[moment]}, ${names} lead at the same time`;
+  return leaders.length === 0
+    ? `${moments[moment]}, there is no leader`
+    : `${moments[moment]}, ${names} is the only leader`;
 }
 
-export const describeBeginning = ({ cuts, cause }: Partition, nameOf: NameOf): string =>
-  describeCuts(cuts, nameOf, cause?.kind === 'healed');
-
-/** One clause, or none if there was never more than one leader. */
-export function describeRivals({ rivals }: Partition, nameOf: NameOf): readonly string[] {
-  if (rivals === null) return [];
-  const names = formatAll(rivals.nodes.map(nameOf));
-  if (rivals.forUs === null) return [`${names} led at the same time`];
-  return [`${names} led at the same time for ${formatTimeSpan(rivals.forUs)}`];
+function describeRivals({ nodes, forUs }: Rivals, nameOf: NameOf): string {
+  const names = formatAll(nodes.map(nameOf));
+  return forUs === null
+    ? `${names} led at the same time`
+    : `${names} led at the same time for ${formatTimeSpan(forUs)}`;
 }
 
-export function describePartition(partition: Partition, nameOf: NameOf): string {
-  const { fromUs, healedUs } = partition;
-  return [
-    describeBeginning(partition, nameOf),
-    ...describeRivals(partition, nameOf),
-    ...(healedUs === null ? [] : [`the partition ended after ${formatTimeSpan(healedUs - fromUs)}`]),
-  ].join('; ');
-}
+export const partitionWordings = {
+  partition: ({ cuts, isRest, rivals, lastedUs }: Cuts & { rivals: Rivals | null; lastedUs: number | null }, nameOf) =>
+    [
+      describeCuts(cuts, nameOf, isRest),
+      ...(rivals === null ? [] : [describeRivals(rivals, nameOf)]),
+      ...(lastedUs === null ? [] : [`the partition ended after ${formatTimeSpan(lastedUs)}`]),
+    ].join('; '),
+  cuts: ({ cuts, isRest }: Cuts, nameOf) => describeCuts(cuts, nameOf, isRest),
+  rivals: describeRivals,
+  leaders: describeLeaders,
+  'partition-length': ({ lastedUs }: { lastedUs: number }) => `The partition ended after ${formatTimeSpan(lastedUs)}`,
+  'later-steps-omitted': () => 'Later steps are left out',
+} satisfies Wordings;

@@ -8,7 +8,7 @@ import type { Absence, RecordedMessage } from '../journal/episodes.ts';
 import { describeFacts, type Fact } from '../sentences/facts.ts';
 import { labelNodeStep, type NodeStep } from '../sentences/node-steps.ts';
 import type { GroupPicture } from './pictures.ts';
-import { type Draft, type StoryStep, wordDraft } from './story.ts';
+import type { Draft } from './story.ts';
 
 const never = Number.POSITIVE_INFINITY;
 
@@ -88,6 +88,3 @@ export const describeStep = (step: Step, nameOf: NameOf, cause?: Step): string =
 /** One step for each group of the picture. */
 export const draftGroups = (picture: GroupPicture): readonly Draft[] =>
   picture.groups.map((group, i) => ({ text: factsOf(group), picture: { ...picture, count: i + 1 } }));
-
-export const tellGroups = (picture: GroupPicture, nameOf: NameOf): readonly StoryStep[] =>
-  draftGroups(picture).map((draft) => wordDraft(draft, nameOf));

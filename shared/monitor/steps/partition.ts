@@ -1,16 +1,13 @@
 /** Tells a partition: who came to lead on each side, and who led after its end. */
 
-import { formatAll } from '../../core/text/plural.ts';
 import type { Mark } from '../../simulation/diagram/types.ts';
 import type { Partition, Period } from '../journal/episodes.ts';
-import { describeCuts } from '../sentences/changes.ts';
-import { describeLeaders } from '../sentences/election.ts';
-import { formatTimeSpan } from '../sentences/format.ts';
+import { describeFact, type Fact } from '../sentences/facts.ts';
 import type { NodeStep } from '../sentences/node-steps.ts';
-import { labelled, tellGroups } from './arrows.ts';
+import { draftGroups, labelled } from './arrows.ts';
 import { drawMarks, periodBarOf, splitLanes } from './periods.ts';
 import type { GroupPicture } from './pictures.ts';
-import type { Cast, StoryStep, Teller } from './story.ts';
+import { type Cast, type Draft, type Teller, wordDraft } from './story.ts';
 
 const never = Number.POSITIVE_INFINITY;
 
@@ -54,46 +51,57 @@ function draw(partition: Partition, cast: Cast, sinceUs: number, untilUs: number
   return drawMarks(lanes, marks, clip(partition.absences, sinceUs, untilUs), leads);
 }
 
-const describeBeginning = ({ cuts, cause }: Partition, nameOf: Cast['nameOf']): string =>
-  describeCuts(cuts, nameOf, cause?.kind === 'healed');
+export function summaryOf({ cuts, cause, rivals, fromUs, healedUs }: Partition): Fact & { readonly kind: 'partition' } {
+  const lastedUs = healedUs === null ? null : healedUs - fromUs;
+  return { kind: 'partition', cuts, isRest: cause?.kind === 'healed', rivals, lastedUs };
+}
 
 /** The steps while the links were cut, and those after it. */
-function tellPhases(partition: Partition, cast: Cast): readonly (readonly StoryStep[])[] {
-  const { fromUs, healedUs, isTruncated } = partition;
-  const leadersAt = (atUs: number): string => describeLeaders(leadersBefore(partition, atUs), cast.nameOf);
-  function tell(opening: string, sinceUs: number, untilUs: number, ending: string): readonly StoryStep[] {
+function draftPhases(partition: Partition, cast: Cast): readonly (readonly Draft[])[] {
+  const { fromUs, healedUs, rivals, isTruncated } = partition;
+  const leadersAt = (moment: Extract<Fact, { kind: 'leaders' }>['moment'], atUs: number): Fact => ({
+    kind: 'leaders',
+    moment,
+    leaders: leadersBefore(partition, atUs),
+  });
+  function draft(
+    opening: readonly Fact[],
+    sinceUs: number,
+    untilUs: number,
+    ending: readonly Fact[],
+  ): readonly Draft[] {
     const picture = draw(partition, cast, sinceUs, untilUs);
     return [
-      {
-        text: `${opening}. At that moment, ${leadersAt(sinceUs)}.`,
-        picture: draw(partition, cast, sinceUs, sinceUs),
-      },
-      ...tellGroups(picture, cast.nameOf),
-      { text: `${ending}, ${leadersAt(untilUs)}.`, picture, note: isTruncated ? 'Later steps are left out.' : '' },
+      { text: opening, picture: draw(partition, cast, sinceUs, sinceUs) },
+      ...draftGroups(picture),
+      { text: ending, picture, note: isTruncated ? [{ kind: 'later-steps-omitted' }] : [] },
     ];
   }
-  const during = tell(describeBeginning(partition, cast.nameOf), fromUs, healedUs ?? never, 'With the links still cut');
+  const during = draft(
+    [{ ...summaryOf(partition), kind: 'cuts' }, leadersAt('beginning', fromUs)],
+    fromUs,
+    healedUs ?? never,
+    [
+      ...(rivals === null ? [] : [{ kind: 'rivals', ...rivals } as const]),
+      healedUs === null ? leadersAt('still-cut', never) : leadersAt('end', healedUs),
+    ],
+  );
   if (healedUs === null) return [during];
-  return [
-    during,
-    tell(`The partition ended after ${formatTimeSpan(healedUs - fromUs)}`, healedUs, never, 'After that'),
-  ];
+  const length: Fact = { kind: 'partition-length', lastedUs: healedUs - fromUs };
+  return [during, draft([length, leadersAt('heal', healedUs)], healedUs, never, [leadersAt('afterwards', never)])];
 }
 
 export const partitionTeller: Teller<Partition> = {
-  headline(partition, { nameOf }) {
-    const { fromUs, healedUs } = partition;
-    const leaders = leadersBefore(partition, healedUs ?? never).map(nameOf);
-    return [
-      describeBeginning(partition, nameOf),
-      ...(leaders.length > 1 ? [`${formatAll(leaders)} led at the same time`] : []),
-      ...(healedUs === null ? [] : [`it ended after ${formatTimeSpan(healedUs - fromUs)}`]),
-    ].join('; ');
-  },
+  headline: (partition, { nameOf }) => describeFact(summaryOf(partition), nameOf),
   figures: (partition, cast) =>
-    tellPhases(partition, cast).map((steps) => {
-      const last = steps.at(-1) as StoryStep;
-      return { ...last, text: `${steps[0]?.text} ${last.text}` };
+    draftPhases(partition, cast).map((steps) => {
+      const [first, last] = [steps[0], steps.at(-1)] as [Draft, Draft];
+      return wordDraft({ ...last, text: [...first.text, ...last.text] }, cast.nameOf);
     }),
-  story: (partition, cast) => ({ title: 'A partition', steps: tellPhases(partition, cast).flat() }),
+  story: (partition, cast) => ({
+    title: 'A partition',
+    steps: draftPhases(partition, cast)
+      .flat()
+      .map((draft) => wordDraft(draft, cast.nameOf)),
+  }),
 };

@@ -19,7 +19,7 @@ const keysOf = (events, kinds) =>
     .toSorted();
 
 /** The links that the timeline has cut at `atUs`. Each is `from to`. */
-function cutLinksAt(run, atUs) {
+export function cutLinksAt(run, atUs) {
   const given = commandsOf(run).filter((one) => one.atUs <= atUs);
   const partitions = given.slice(given.findLastIndex(({ verb }) => verb === 'heal') + 1);
   const links = partitions

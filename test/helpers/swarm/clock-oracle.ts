@@ -5,8 +5,7 @@ import { draftCorrection, explainCorrection } from '../../../shared/monitor/step
 import { convergenceTeller } from '../../../shared/monitor/steps/clocks/teller.ts';
 import { errorAt, pendingAt } from '../../../shared/runtime/oracle.ts';
 import { expectTrueArithmetic, plain } from '../sim/stories.ts';
-import { areSame } from './change-oracle.ts';
-import { arrowChecks, expectTrueFacts, expectTrueStep } from './fact-oracle.ts';
+import { areSame, arrowChecks, expectTrueFacts, expectTrueStep } from './fact-oracle.ts';
 import { arrowsIn, expectRecordedArrows, limitsAt, trueStateAt } from './journal-run.ts';
 
 const units = { ms: 1e3, s: 1e6, min: 60e6, h: 3_600e6 };
@@ -368,9 +367,12 @@ export function expectTrueConvergence(run, convergence) {
   const happened = (test) =>
     history.filter((e) => e.trueUs >= fromUs && e.trueUs <= firstUs && test(e)).map(({ node }) => node);
   const stepped = happened(({ fault }) => fault === 'step');
-  const returned = run.states.filter(
-    ({ state, atUs }) => state === 'running' && atUs >= fromUs - 2e5 && atUs <= firstUs,
-  );
+  const haveReturned = (ids, byUs) =>
+    ids.every((id) =>
+      run.states.some(
+        ({ node, state, atUs }) => node === id && state === 'running' && atUs >= fromUs - 2e5 && atUs <= byUs,
+      ),
+    );
   const firstErrorsUs = cast.nodes.flatMap(({ id, role }) =>
     role === 'ledger' ? [] : history.find(({ kind, node }) => kind === 'clock.line' && node === id).errorUs,
   );
@@ -392,9 +394,11 @@ export function expectTrueConvergence(run, convergence) {
     drift: moved(() => true),
     stop: moved(() => switchAt(apartUs).sync === 'off'),
     partition: moved(() => lastCut?.verb === 'partition'),
-    scramble: were(() => unique(stepped).length > 1),
+    scramble: were(() => run.edits.some((edit) => edit.endsWith(' scramble') && isNear(amountIn(edit), fromUs, 0))),
+    jumps: were((nodes) => nodes.length > 1 && areSame(nodes, stepped)),
     jump: were((nodes) => nodes.length === 1 && areSame(nodes, stepped)),
-    restart: were((nodes) => nodes.every((id) => returned.some(({ node }) => node === id))),
+    restart: were((nodes) => haveReturned(nodes, firstUs)),
+    restarts: ({ us, nodes }) => isSpread(us, peakUs) && haveReturned(nodes, samples.at(-1).atUs),
     heal: were(() =>
       run.edits.some((edit) => {
         const [, at, lasts = '0s'] = /^(\S+) (?:heal|lose \S+ \S+ (\S+).*)$/.exec(edit) ?? [];

@@ -1,7 +1,8 @@
 /** What the oracles of facts share. A set of checks has one function for each kind of fact that it knows. */
 import { expect } from 'vitest';
 import { wordDraft } from '../../../shared/monitor/steps/story.ts';
-import { areSame } from './change-oracle.ts';
+
+export const areSame = (a, b) => `${[...new Set(a)].toSorted()}` === `${[...new Set(b)].toSorted()}`;
 
 /** A fact without a check fails. */
 export function expectTrueFacts(facts, checks, context) {

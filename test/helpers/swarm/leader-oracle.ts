@@ -4,13 +4,33 @@ import { expect } from 'vitest';
 import { decodeReason } from '../../../shared/core/reasons.ts';
 import { describeFact } from '../../../shared/monitor/sentences/facts.ts';
 import { headlineOf } from '../../../shared/monitor/steps/election/facts.ts';
+import { summaryOf } from '../../../shared/monitor/steps/partition.ts';
 import { tellerOf } from '../../../shared/monitor/steps/tell.ts';
-import { areSame, trueCutsAt } from './change-oracle.ts';
-import { arrowChecks, expectTrueFacts, expectTrueStep } from './fact-oracle.ts';
-import { expectRecordedArrows, trueStateAt } from './journal-run.ts';
-import { expectTruePartitionText } from './partition-oracle.ts';
-import { aroundPauses, healAfter, membersOf, trueLeadersAt } from './true-leaders.ts';
+import { cutLinksAt } from './change-facts.ts';
+import { areSame, arrowChecks, expectTrueFacts, expectTrueStep } from './fact-oracle.ts';
+import { expectRecordedArrows, microsecondsOf, trueStateAt } from './journal-run.ts';
 
+const membersOf = ({ cast }) => cast.nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
+const leadKinds = ['election.elected', 'election.stepped-down', 'node.started'];
+
+/** The running members that believe that they lead, after the events of `atUs`. */
+const trueLeadersAt = (run, atUs) =>
+  membersOf(run).filter((node) => {
+    const last = run.history.findLast((e) => e.node === node && e.trueUs <= atUs && leadKinds.includes(e.kind));
+    return last?.leader === node && trueStateAt(run, node, atUs) === 'running';
+  });
+
+/** The console notices a pause, and its end, with its next snapshot. */
+const aroundPauses = (run, atUs) =>
+  run.states.some(({ state }) => state === 'paused') ? [atUs, atUs - 110_000, atUs + 110_000] : [atUs];
+
+const healAfter = (run, fromUs) =>
+  run.edits
+    .filter((line) => line.endsWith(' heal'))
+    .map((line) => microsecondsOf(line.split(' ')[0]))
+    .find((us) => us > fromUs);
+
+const areLeaders = (run, ids, atUs) => aroundPauses(run, atUs).some((us) => areSame(ids, trueLeadersAt(run, us)));
 const isReceived = ({ outcome }) => outcome === 'received';
 
 /** Whether the history has this step of a node at the time of its mark. */
@@ -153,7 +173,7 @@ function electionChecks(run, election, drawn = [], shown = []) {
   // An election that a partition has caused can begin just after the heal.
   const lastCutUs = (partition?.healedUs ?? Infinity) - 1;
   const cutUs = partition === null ? cause?.fromUs : Math.min(lastCutUs, Math.max(fromUs, partition.fromUs));
-  const trueCuts = trueCutsAt(run, cutUs);
+  const trueCuts = cutLinksAt(run, cutUs);
   const aftermathUs = run.journal.episodes.find(({ id }) => id === partition?.id)?.toUs;
   const [first] = during('election.started');
   const isRival = (id, isPartitioned) =>
@@ -188,8 +208,7 @@ function electionChecks(run, election, drawn = [], shown = []) {
         fact.winners.length === 0 ||
         trueLeadersAt(run, decidedUs).every((id) => [...fact.winners, ...fact.rivals].includes(id))),
     'partition-end': ({ afterUs }) => afterUs === healAfter(run, cutUs) - fromUs,
-    'leaders-afterwards': ({ leaders }) =>
-      aroundPauses(run, aftermathUs).some((us) => areSame(leaders, trueLeadersAt(run, us))),
+    leaders: ({ moment, leaders }) => moment === 'afterwards' && areLeaders(run, leaders, aftermathUs),
     'message-sum': ({ of, names }) =>
       isDeepStrictEqual(
         names,
@@ -205,6 +224,22 @@ function electionChecks(run, election, drawn = [], shown = []) {
       lists === new Set(sent.flatMap((one) => initiatorOf(one) ?? [])).size &&
       drawn.every((one) => initiatorOf(one) === initiator),
     'first-shown': ({ count }) => drawn.length === count,
+  };
+}
+
+/** `expectTruePartition` checks the episode's cuts, its end and its rivals. */
+function partitionChecks(run, { fromUs, toUs, healedUs, cuts, rivals }) {
+  const lastedUs = healedUs === null ? null : healedUs - fromUs;
+  const timesUs = {
+    beginning: fromUs - 1,
+    ...(healedUs === null ? { 'still-cut': toUs } : { end: healedUs - 1, heal: healedUs - 1, afterwards: toUs }),
+  };
+  return {
+    partition: (fact) => fact.cuts === cuts && fact.rivals === rivals && fact.lastedUs === lastedUs && !fact.isRest,
+    cuts: (fact) => fact.cuts === cuts && !fact.isRest,
+    rivals: ({ nodes, forUs }) => nodes === rivals.nodes && forUs === rivals.forUs,
+    leaders: ({ moment, leaders }) => moment in timesUs && areLeaders(run, leaders, timesUs[moment]),
+    'partition-length': (fact) => fact.lastedUs === lastedUs,
   };
 }
 
@@ -229,12 +264,17 @@ function switchChecks(run, episode) {
   };
 }
 
-const checksByKind = { election: electionChecks, partition: () => ({}), switch: switchChecks };
+const checksByKind = { election: electionChecks, partition: partitionChecks, switch: switchChecks };
+const headlines = {
+  election: headlineOf,
+  partition: summaryOf,
+  switch: ({ cause }) => ({ kind: 'change', change: cause }),
+};
 export const isLeaderEpisode = ({ kind }) => kind in checksByKind;
 
 /** A line between the lanes lies only between nodes that were cut off from each other. */
 function expectTrueCut(run, episode, { lanes }, context) {
-  const cuts = trueCutsAt(run, episode.partition?.fromUs ?? episode.fromUs);
+  const cuts = cutLinksAt(run, episode.partition?.fromUs ?? episode.fromUs);
   for (const [i, { id, isCutBelow }] of lanes.slice(0, -1).entries())
     if (isCutBelow)
       expect(cuts.includes(`${id} ${lanes[i + 1].id}`) || cuts.includes(`${lanes[i + 1].id} ${id}`), context).toBe(
@@ -251,13 +291,9 @@ export function expectTrueTelling(whole, episode) {
   const headline = teller.headline(episode, run.cast);
   const diagram = figures[0]?.picture ?? {};
   const shown = expectRecordedArrows(run, diagram);
-  const facts = [];
-  if (episode.kind === 'partition') expectTruePartitionText(run, episode, headline, context);
-  else {
-    facts.push(episode.kind === 'election' ? headlineOf(episode) : { kind: 'change', change: episode.cause });
-    expectTrueFacts(facts, checksByKind[episode.kind](run, episode), context);
-    expect(headline, context).toBe(describeFact(facts[0], run.cast.nameOf));
-  }
+  const facts = [headlines[episode.kind](episode)];
+  expectTrueFacts(facts, checksByKind[episode.kind](run, episode), context);
+  expect(headline, context).toBe(describeFact(facts[0], run.cast.nameOf));
   for (const step of [...figures, ...teller.story(episode, run.cast, 1_200).steps]) {
     const { picture } = step;
     const drawn = expectRecordedArrows(run, picture);
@@ -268,9 +304,7 @@ export function expectTrueTelling(whole, episode) {
       ...(group && (group.kind === 'send' ? arrowChecks(group.arrows) : markChecks(run, episode, group.marks))),
       ...(picture.kind === 'ring' && ringChecks(run, episode, inOrder, picture.arrows, diagram.diagram.marks)),
     };
-    if (episode.kind === 'partition' && step.facts === undefined)
-      expectTruePartitionText(run, episode, step.text, context);
-    else facts.push(...expectTrueStep(run, step, checks, context));
+    facts.push(...expectTrueStep(run, step, checks, context));
     if (picture.diagram) expectTrueCut(run, episode, picture.diagram, context);
     if (figures.includes(step) && episode.kind === 'election' && !step.note)
       expect(drawn, context).toHaveLength(messagesOf(run, episode).length);

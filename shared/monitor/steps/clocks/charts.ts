@@ -57,7 +57,10 @@ export function chartOf(
     times: ticksOf(spanUs),
     marks: changes.map((change) => ({
       position: Math.min(1, positionOf(change.fromUs)),
-      text: shortLabels[change.kind] ?? describeChange(change, cast.nameOf),
+      text:
+        shortLabels[change.kind] ??
+        (change.kind === 'command' ? change.commands?.[0]?.verb : undefined) ??
+        describeChange(change, cast.nameOf),
     })),
   };
 }

@@ -41,7 +41,11 @@ function findSpread(convergence: Convergence): Spread {
   const us = roundedSpreadOf(origin === 'start' ? starts.map(({ errorUs }) => errorUs) : (samples[0]?.errorsUs ?? []));
   if (origin === 'start')
     return { kind: origin, us, peakUs: us <= limits.inSyncUs && peakUs > limits.inSyncUs ? peakUs : null };
-  if (origin !== 'repair') return { kind: isScramble(convergence) ? 'scramble' : origin, us, nodes };
+  if (isScramble(convergence)) return { kind: 'scramble', us, nodes };
+  if (origin === 'jump' && nodes.length > 1) return { kind: 'jumps', us, nodes };
+  // Nodes come back one after another.
+  if (origin === 'restart' && nodes.length > 1) return { kind: 'restarts', us: peakUs, nodes };
+  if (origin !== 'repair') return { kind: origin, us, nodes };
   if (cause?.kind === 'switched') return { kind: 'resumption', us, nodes };
   return { kind: cause?.kind === 'healed' ? 'heal' : 'thaw', us, nodes };
 }

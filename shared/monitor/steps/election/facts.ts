@@ -45,7 +45,7 @@ export function healOf({ partition, fromUs }: Election, atUs: number): readonly 
   const end: Fact = { kind: 'partition-end', afterUs: healedUs - fromUs };
   return aftermath === null || aftermath.atUs > atUs
     ? [end]
-    : [end, { kind: 'leaders-afterwards', leaders: aftermath.leaders }];
+    : [end, { kind: 'leaders', moment: 'afterwards', leaders: aftermath.leaders }];
 }
 
 /** The caption of the whole election. Its numbers are those of the console's log. */

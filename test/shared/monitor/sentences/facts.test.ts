@@ -1,11 +1,12 @@
 /** The wording of each kind of fact. The oracles in `test/helpers/swarm/` check that the facts are true. */
 import { expect, it } from 'vitest';
-import { describeChangeInFull, describeCuts } from '../../../../shared/monitor/sentences/changes.ts';
+import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
 import { convergenceWordings } from '../../../../shared/monitor/sentences/convergence.ts';
 import { electionWordings } from '../../../../shared/monitor/sentences/election.ts';
 import { describeLastElection } from '../../../../shared/monitor/sentences/election-result.ts';
 import { describeFact, describeFacts } from '../../../../shared/monitor/sentences/facts.ts';
 import { labelNodeStep, stepWordings } from '../../../../shared/monitor/sentences/node-steps.ts';
+import { partitionWordings } from '../../../../shared/monitor/sentences/partition.ts';
 import { readingWordings } from '../../../../shared/monitor/sentences/readings.ts';
 import { roundWordings } from '../../../../shared/monitor/sentences/round.ts';
 import { describeTransition } from '../../../../shared/monitor/sentences/transitions.ts';
@@ -55,7 +56,6 @@ const table = [
   ['not-switched', 'p and q did not switch at that time'],
 
   ['change', plain(describeChangeInFull(change, nameOf)), { change }],
-  ['cuts', describeCuts(cuts, nameOf), { cuts }],
   ['election-start', 'p started the election: it knows no leader', { reason: { kind: 'no-leader' } }],
   ['election-running', 'An election is running'],
   ['election-unfinished', 'The election had not ended at this point'],
@@ -84,9 +84,6 @@ const table = [
     { ...result, isPartitioned: true },
   ],
   ['partition-end', 'The partition ended 2 s after this election began', { afterUs: 2e6 }],
-  ['leaders-afterwards', 'After that, there is no leader', { leaders: [] }],
-  ['leaders-afterwards', 'After that, r is the only leader', { leaders: [3] }],
-  ['leaders-afterwards', 'After that, q and r lead at the same time', { leaders: [2, 3] }],
   ['list-sent', 'q starts a list with its id and sends ELECTION [2] to s', { ...hop, list: [2] }],
   [
     'list-sent',
@@ -104,6 +101,21 @@ const table = [
   ['one-list-shown', '4 nodes each sent a list. Only p’s is shown', { lists: 4, initiator: 1 }],
   ['winners-shown', 'Showing only messages to and from r', { winners: [3] }],
   ['first-shown', 'Showing the first 500 messages', { count: 500 }],
+
+  [
+    'partition',
+    'The links from p to q were cut; q and r led at the same time; the partition ended after 4 s',
+    { cuts, rivals: { nodes: [2, 3], forUs: null }, lastedUs: 4e6 },
+  ],
+  ['cuts', 'The network was partitioned: p was cut off from q', { cuts: [...cuts, { from: 2, to: [1] }] }],
+  ['cuts', 'Another partition remained: the links from p to q were cut', { cuts, isRest: true }],
+  ['rivals', 'p and q led at the same time for 2 s', { forUs: 2e6 }],
+  ['leaders', 'At that moment, there is no leader', { moment: 'beginning', leaders: [] }],
+  ['leaders', 'With the links still cut, q and r lead at the same time', { moment: 'still-cut', leaders: [2, 3] }],
+  ['leaders', 'At the end of the partition, q is the only leader', { moment: 'end', leaders: [2] }],
+  ['leaders', 'After that, r is the only leader', { moment: 'afterwards', leaders: [3] }],
+  ['partition-length', 'The partition ended after 4 s', { lastedUs: 4e6 }],
+  ['later-steps-omitted', 'Later steps are left out'],
 
   ['convergence', 'The clocks started 500 ms apart; they do not agree yet', spread('start', { kind: 'open' })],
   [
@@ -133,6 +145,8 @@ const table = [
     'The clocks were 500 ms apart after p’s clock jumped; later those that still ran were within 10 ms',
     spread('jump', { ...together, hasLostClock: true }),
   ],
+  ['convergence', 'The clocks were 500 ms apart after the clocks of p jumped', spread('jumps')],
+  ['convergence', 'The clocks were up to 500 ms apart when p came back', spread('restarts')],
   ['convergence', 'The clocks were 500 ms apart when p started', spread('join')],
   ['convergence', 'The clocks were 500 ms apart when p came back', spread('restart')],
   ['convergence', 'The clocks were 500 ms apart when the synchronisation was resumed', spread('resumption')],
@@ -248,7 +262,14 @@ it.each(table)('%s: %s', (kind, sentence, data = {}) =>
 );
 
 it('has a sentence for each kind, and no two tables share a kind', () => {
-  const tables = [stepWordings, electionWordings, convergenceWordings, roundWordings, readingWordings];
+  const tables = [
+    stepWordings,
+    electionWordings,
+    partitionWordings,
+    convergenceWordings,
+    roundWordings,
+    readingWordings,
+  ];
   expect([...new Set(table.map(([kind]) => kind))]).toEqual(tables.flatMap(Object.keys));
 });
 

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { layOutInGroups } from '../../../../shared/simulation/diagram/in-groups.ts';
-import { expectTrueChanges } from '../../../helpers/swarm/change-oracle.ts';
-import { journalRun, randomJournalRun } from '../../../helpers/swarm/journal-run.ts';
+import { expectTrueChanges, expectTruePartition } from '../../../helpers/swarm/change-facts.ts';
+import { clusterOf, journalRun, randomJournalRun } from '../../../helpers/swarm/journal-run.ts';
 import { expectTrueTelling, isLeaderEpisode } from '../../../helpers/swarm/leader-oracle.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 
@@ -11,6 +11,7 @@ import { swarm } from '../../../helpers/swarm/swarm.ts';
 function check(run) {
   expectTrueChanges(run);
   const episodes = run.journal.episodes.filter(isLeaderEpisode);
+  for (const episode of episodes) if (episode.kind === 'partition') expectTruePartition(run, episode);
   const elections = episodes.filter(({ kind }) => kind === 'election');
   const starts = run.history.filter(({ kind }) => kind === 'election.started');
   expect(
@@ -43,7 +44,8 @@ it('tells both leaders of a partition, and its end', () => {
   const facts = check(journalRun(['5s partition kmc,mit,tapmi/sols,master', '9s heal'], { spanS: 15 }));
   expect(facts).toContainEqual(expect.objectContaining({ winners: [3], rivals: [5], isPartitioned: true }));
   expect(reasonsOf(facts)).toContainEqual(['cut', 4, 5]);
-  expect(facts).toContainEqual({ kind: 'leaders-afterwards', leaders: [5] });
+  expect(facts).toContainEqual({ kind: 'leaders', moment: 'end', leaders: [3, 5] });
+  expect(facts).toContainEqual({ kind: 'leaders', moment: 'afterwards', leaders: [5] });
 });
 
 it('names the crash that led to an election, and does not wait for a message to reach the dead leader', () => {
@@ -79,7 +81,9 @@ it('does not say that a leader went down at its pause, or responded before it wa
 });
 
 it('tells an OK that misses its timeout as too late, and draws its arrival after the wait', () => {
-  const run = journalRun(['4s delay master:sols constant:150ms 2s', '4500ms elect sols'], { spanS: 7 });
+  // With heartbeats, a node goes on waiting for a higher node that it trusts.
+  const scenario = { ...clusterOf(), election: { ...clusterOf().election, begins: 'manual' } };
+  const run = journalRun(['4s delay master:sols constant:450ms 2s', '4500ms elect sols'], { scenario, spanS: 7 });
   const election = run.journal.episodes.find(({ kind, fromUs }) => kind === 'election' && fromUs === 4.5e6);
   expect(stepsOf(4, expectTrueTelling(run, election))).toContain('gets-late-reply');
   const [{ picture }] = tellerOf(election).figures(election, run.cast, 800);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { transitionsBetween } from '../../../../services/web/text/changes.ts';
+import { transitionsBetween } from '../../../../shared/monitor/frames/transitions.ts';
 import { nodeView, stateView } from '../../../helpers/unit/frames.ts';
 
 it('reports no time without a leader if the old one follows a node that the console has not heard yet', () => {
