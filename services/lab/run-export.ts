@@ -2,6 +2,7 @@
 
 import { Journal } from '../../shared/monitor/journal/journal.ts';
 import { firstSetupOf, RunJournal } from '../../shared/monitor/journal/run-journal.ts';
+import { describeMissing } from '../../shared/monitor/sentences/gaps.ts';
 import { isCommandNote } from '../../shared/runtime/history.ts';
 import { replayOf } from '../../shared/simulation/replay/replay.ts';
 import { endOf } from '../../shared/simulation/scenario/scenario.ts';
@@ -33,7 +34,7 @@ async function readRun(path: string): Promise<ReportedRun> {
   for (const event of [...commands, ...run.history].sort((a, b) => a.trueUs - b.trueUs)) writer.observe(event);
   const { scenario } = run;
   const cluster = { nodes: scenario.nodes, setup: firstSetupOf(scenario), hasFixedLeader: !scenario.election };
-  return captureRun(writer.finish(endOf(run)), cluster);
+  return captureRun(writer.finish(endOf(run)), { ...cluster, missing: describeMissing(file) });
 }
 
 /** Without a `path`, the run is that of the running cluster. */

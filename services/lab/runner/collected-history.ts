@@ -1,7 +1,7 @@
 /** Takes the events that a console has collected, and prepares them for the checkers. */
 
 import type { NodeView } from '../../../shared/monitor/frames/live-frames.ts';
-import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { type HistoryEvent, isCommandNote } from '../../../shared/runtime/history.ts';
 import type { Switch } from '../../../shared/simulation/formats/run-record.ts';
 import { summariseHistory } from '../../../shared/simulation/replay/history-summary.ts';
 import { addStarts, firstEvents } from '../../../shared/simulation/replay/inferred-events.ts';
@@ -20,4 +20,14 @@ export function commonSpan(
   const since = Math.max(0, ...first.map(({ kind, trueUs }) => (kind === 'node.started' ? 0 : trueUs)));
   const before = history.filter(({ trueUs }) => trueUs < since);
   return addStarts([...summariseHistory(before, since), ...history.slice(before.length)], nodes, switches);
+}
+
+/** Adds the commands of `collected` that were given during `span`. Each is before the events of its instant. */
+export function withCommands(
+  span: readonly HistoryEvent[],
+  collected: readonly HistoryEvent[],
+): readonly HistoryEvent[] {
+  const sinceUs = span[0]?.trueUs ?? 0;
+  const commands = collected.filter(({ kind, trueUs }) => isCommandNote(kind) && trueUs >= sinceUs);
+  return [...commands, ...span].sort((a, b) => a.trueUs - b.trueUs);
 }

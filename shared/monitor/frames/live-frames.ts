@@ -295,6 +295,8 @@ export interface HelloFrame extends Frame<'hello'>, WallClock {
   readonly hasManualElections?: boolean;
   /** Set in a recording whose nodes do not synchronise their clocks. */
   readonly hasIdleClocks?: boolean;
+  /** In a recording, sentences that say what its file lacks. */
+  readonly missing?: readonly string[];
 }
 
 /** The chart values of the last minute, sent after `hello`. All times are whole microseconds. */

@@ -57,9 +57,11 @@ export function describeChange(change: Change, nameOf: NameOf): string {
   }
 }
 
-function describeNodes({ kind, nodes }: Change, subject: string): string {
+function describeNodes({ kind, nodes, commands }: Change, subject: string): string {
+  const were = `${subject} ${nodes.length === 1 ? 'was' : 'were'}`;
   if (kind === 'started' && nodes.length > 1) return 'The cluster started';
-  if (kind === 'paused') return `${subject} ${nodes.length === 1 ? 'was' : 'were'} paused`;
+  if (commands?.[0]?.verb === 'stall') return `${were} stalled`;
+  if (kind === 'paused') return `${were} paused`;
   if (kind === 'stalled') return `${subject} did not run`;
   return `${subject} ${kind === 'unreachable' ? 'became unreachable' : kind}`;
 }

@@ -1,6 +1,8 @@
 /** Words what a run's journal lacks. */
 
 import { describeDuration } from '../../core/text/duration.ts';
+import { isCommandNote } from '../../runtime/history.ts';
+import type { HistoryFile } from '../../simulation/formats/history.ts';
 import type { Gap } from '../journal/journal.ts';
 
 /** For a list of changes, so it has no full stop at its end. */
@@ -8,3 +10,13 @@ export const describeGap = ({ fromUs, toUs }: Gap): string =>
   `The console did not run for ${describeDuration(toUs - fromUs)}. This time is known only from the nodes that kept running`;
 
 export const damageSentence = 'The stored file of this run is damaged, so some of the run may be missing.';
+
+/** What a history file cannot tell a report. A saved copy of an old file can have the notes of its timeline. */
+export function describeMissing({ run, lacksCommands, events }: HistoryFile): readonly string[] {
+  const sentences = (run?.caveats ?? []).map((caveat) => `Events may be missing or out of order: ${caveat}.`);
+  if (!lacksCommands || events.some(({ kind }) => isCommandNote(kind))) return sentences;
+  return [
+    ...sentences,
+    'This history has no record of the commands. A fault that leaves no event, such as “slow”, is not listed.',
+  ];
+}

@@ -109,13 +109,14 @@ function markerError({ format, version, edits }: Fields): string | undefined {
 }
 
 /** Release 0.1.0 wrote version 2. */
-const version2: FileHeader = { lacksSilences: true, tolerated: toleratedInHistory(1) };
+const version2: FileHeader = { lacksSilences: true, lacksCommands: true, tolerated: toleratedInHistory(1) };
 const version1: FileHeader = { ...version2, lacksFields: true, discipline: 'offset' };
 
 /** Versions 3 to 7 differ only in optional keys. A saved copy has the newest version, so only the release tells its age. */
-function headerOf(run: RunRecord): FileHeader {
+function headerOf(run: RunRecord, hadTimeline: boolean): FileHeader {
   const release = Number(/^0\.(\d+)\./.exec(run.release)?.[1] ?? Number.POSITIVE_INFINITY);
-  return { run, lacksSilences: release <= 4, tolerated: toleratedInHistory(release) };
+  const lacksCommands = run.scenario?.timeline === undefined && (hadTimeline || release < 16);
+  return { run, lacksSilences: release <= 4, lacksCommands, tolerated: toleratedInHistory(release) };
 }
 
 /**
@@ -158,8 +159,10 @@ export class HeaderReader {
     if (version === 1) return version1;
     if (version === 2) return version2;
     const parsed = runRecord.safeParse(run);
-    if (parsed.success)
-      return headerOf(eventCount === this.#count ? parsed.data : this.#adjustForEditedFile(parsed.data, eventCount));
+    if (parsed.success) {
+      const record = eventCount === this.#count ? parsed.data : this.#adjustForEditedFile(parsed.data, eventCount);
+      return headerOf(record, parsed.data.scenario !== undefined);
+    }
     throw new LineError(
       marked.number,
       `the run record is not valid (${describeIssue(parsed.error.issues[0], ['run'])})`,

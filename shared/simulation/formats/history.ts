@@ -25,6 +25,8 @@ export interface FileHeader extends HistoryHeader {
   readonly discipline?: Discipline;
   /** See `RunContext`. */
   readonly lacksSilences: boolean;
+  /** Set if the run's commands are neither in a timeline nor in notes of their own. */
+  readonly lacksCommands?: boolean;
   readonly tolerated: readonly ToleratedVerdict[];
 }
 

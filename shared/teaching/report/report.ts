@@ -156,6 +156,7 @@ export function writeRunReport(run: ReportedRun, choices: Choices = noChoices): 
   const sections = [
     writeCluster(run),
     ...listGaps(run, run.episodes.length - episodes.length).map((gap) => tag('p', gap, 'note')),
+    ...(run.missing ?? []).map((sentence) => tag('p', sentence, 'note')),
     ...(offsets ? [keepTogether('<h2>The offsets of the clocks</h2>', writeFigure(offsets))] : []),
     ...writeCloseUps(run),
     ...writeChanges(run),

@@ -17,6 +17,8 @@ export interface ReportedCluster {
   /** For a journal whose episodes name no algorithms. */
   readonly setup: SetupView | null;
   readonly hasFixedLeader?: boolean | undefined;
+  /** Sentences that say what a history file lacks. */
+  readonly missing?: readonly string[] | undefined;
 }
 
 /** It does not change with its journal. Times are in microseconds of true time. */

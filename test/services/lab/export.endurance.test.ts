@@ -45,6 +45,11 @@ it('replay finds no bug in the export of a cluster that was switched and lost a 
   const starts = events.filter(({ kind, seq }) => kind === 'node.started' && seq > 0).map(({ name }) => name);
   expect(starts.sort()).toEqual(run.config.nodes.map(({ name }) => name).sort());
   expect(events.filter(({ kind }) => kind === 'node.stopped')).toMatchObject([{ node: 3, how: 'crashed' }]);
+  expect(events.flatMap(({ kind, verb }) => (kind === 'command.given' ? verb : []))).toEqual([
+    'elect',
+    'switch',
+    'kill',
+  ]);
 
   const { code, out } = await lockstep('replay', path, '--json');
   const { verdicts } = JSON.parse(out);

@@ -27,7 +27,7 @@ import { type LongTask, runLongTask } from '../../long-task.ts';
 import { parseDurationOption } from '../../options.ts';
 import { openOutput, printLines, refuseToOverwrite } from '../../output.ts';
 import { exportRun } from '../../run-export.ts';
-import { commonSpan } from '../../runner/collected-history.ts';
+import { commonSpan, withCommands } from '../../runner/collected-history.ts';
 import { loadHistory } from '../../runner/history-file.ts';
 import {
   forEachEvent,
@@ -262,11 +262,9 @@ async function loadFromConsole(flags: ClusterFlags): Promise<Source & { jsonl():
   const events = inTimeOrder((await fetchHistory(endpoint)).filter(({ trueUs }) => trueUs <= untilUs));
   if (events.every(({ kind }) => isNote(kind)))
     throw new Failure('the console has not received any event yet. Try again in a moment.');
-  const jsonl = (): string =>
-    writeHistorySpan({
-      header: { run },
-      events: commonSpan(checkedEntries(events), nodes, run.switches),
-      untilUs,
-    }).trimEnd();
+  const jsonl = (): string => {
+    const span = withCommands(commonSpan(checkedEntries(events), nodes, run.switches), events);
+    return writeHistorySpan({ header: { run }, events: span, untilUs }).trimEnd();
+  };
   return { events, nodes, endUs: untilUs, jsonl };
 }

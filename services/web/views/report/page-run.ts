@@ -20,6 +20,7 @@ export function capturePageRun(): ReportedRun | undefined {
     wall: isSimulated ? undefined : hello,
     setup: store.shown.peek()?.setup ?? null,
     hasFixedLeader: hello.hasFixedLeader,
+    missing: hello.missing,
   };
   // A simulation is computed ahead of what the student has watched.
   const untilUs = isSimulated && !isRecording ? store.playback.live(performance.now()) : undefined;

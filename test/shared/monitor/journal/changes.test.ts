@@ -207,3 +207,47 @@ it('says that a restart needed no election, unless a node has started one', () =
   );
   expect(sentencesOf([...restart, [8.5, 2, 'election.started'], accept]).at(-1)).toBe('8 a restarted');
 });
+
+/** The note of a console's command, and of its result. */
+const given = (seconds, node, verb, number, more) => [
+  seconds,
+  node,
+  'command.given',
+  { verb, args: ['abc'[node - 1]], nodes: [node], afterUs: 0, number, ...more },
+];
+const result = (seconds, node, number, ok = true) => [seconds, node, 'command.result', { number, ok }];
+const crash = (seconds, node) => [seconds, node, 'node.silent', { clockUs: null }];
+
+it('keeps two commands apart, however soon one follows the other', () => {
+  const lines = [given(5, 3, 'kill', 1), crash(5, 3), given(5.05, 2, 'kill', 2), crash(5.05, 2)];
+  expect(sentencesOf([...lines, result(6, 3, 1), result(6, 2, 2)])).toEqual(['5 c crashed', '5.05 b crashed']);
+});
+
+it('has one change for the commands of one action, however late their effects are', () => {
+  const commands = [1, 2].map((node) => given(5, node, 'kill', node, { group: 'all' }));
+  expect(sentencesOf([...commands, crash(5, 1), result(6, 1, 1), crash(9, 2), result(9, 2, 2)])).toEqual([
+    '5 a and b crashed',
+  ]);
+});
+
+it('does not list a command that has failed, or blame it for a later crash', () => {
+  const { changes } = journalOf([...start, given(5, 3, 'kill', 1), result(5.1, 3, 1, false), crash(8, 3)]);
+  expect(changes.slice(1).map(({ fromUs, kind, commands }) => [fromUs, kind, commands])).toEqual([
+    [8e6, 'crashed', undefined],
+  ]);
+});
+
+it('gives a command that is reported when it is done the time of its effect', () => {
+  const silence = [5, 3, 'node.silent', { state: 'unreachable' }];
+  expect(sentencesOf([silence, given(7, 3, 'pause', undefined, { isDone: true })])).toEqual(['5 c was paused']);
+});
+
+it('says that a stalled node was stalled, although the console only finds it unreachable', () => {
+  const lines = [given(5, 3, 'stall', 1, { lasts: 4e6 }), [5, 3, 'node.silent', { state: 'unreachable' }]];
+  expect(sentencesOf([...lines, [9, 3, 'node.heard'], result(9, 3, 1)])).toEqual(['5 c was stalled', '9 c resumed']);
+});
+
+it('has a pause of the whole cluster and its console, which only the nodes can report', () => {
+  const stalls = [1, 2, 3].map((node) => [25, node, 'heartbeat.stalled', { gap: 20e6 }]);
+  expect(sentencesOf(stalls)).toEqual(['5 a, b and c did not run for 20 s']);
+});

@@ -121,7 +121,12 @@ export class MonitorFeed {
     this.monitor.handleFrame(node, { type: 'upto', trueUs, messages: {} }, trueUs - backdateUs);
   }
 
-  hello(epoch: number, eastMinutes: number, can: HelloFrame['can'], hasIdleClocks = false): ServerFrame {
+  hello(
+    epoch: number,
+    eastMinutes: number,
+    can: HelloFrame['can'],
+    ofRecording: Pick<HelloFrame, 'hasIdleClocks' | 'missing'> = {},
+  ): ServerFrame {
     const cluster = this.#scenario.nodes.map(({ id, name, role }) => ({ id, name, role }));
     const wallUs = midnight - eastMinutes * 60_000_000;
     const structure = structureOf(
@@ -142,7 +147,7 @@ export class MonitorFeed {
       timeoutUs: this.monitor.timeoutUs,
       hasFixedLeader: this.#scenario.election === undefined,
       hasManualElections: this.#scenario.election?.begins === 'manual',
-      hasIdleClocks,
+      ...ofRecording,
     } as const;
     return this.#frame({ type: 'hello', release, ...fields });
   }

@@ -7,6 +7,7 @@ import { type Duration, elapsed, later, type TrueTime } from '../../../../../sha
 import type { ServerFrame, SetupView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { firstSetupOf } from '../../../../../shared/monitor/journal/run-journal.ts';
 import { listCommandNotes } from '../../../../../shared/monitor/journal/timeline-notes.ts';
+import { describeMissing } from '../../../../../shared/monitor/sentences/gaps.ts';
 import {
   type HistoryEvent,
   isCommandNote,
@@ -101,7 +102,8 @@ export class Recording implements RunSource {
 
   /** A recording accepts no commands. */
   hello(epoch: number, eastMinutes: number): ServerFrame {
-    return this.#feed.hello(epoch, eastMinutes, null, hasIdleClocks(this.run));
+    const ofRecording = { hasIdleClocks: hasIdleClocks(this.run), missing: describeMissing(this.#file) };
+    return this.#feed.hello(epoch, eastMinutes, null, ofRecording);
   }
 
   between(fromUs: number, toUs: number): ReturnType<RunSource['between']> {

@@ -9,6 +9,7 @@ import { readHistory } from '../../../../../shared/simulation/formats/history-re
 import { scenarios } from '../../../../../shared/simulation/scenario/catalog/index.ts';
 import { namesOf } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
+import { lockstep } from '../../../../helpers/run-command.ts';
 
 const scenario = scenarios.find(({ name }) => name === 'lab-sheet-average') ?? expect.fail();
 const { history } = runScenario(scenario);
@@ -37,6 +38,22 @@ describe('a history in a file', () => {
     expect([code, text()]).toEqual([undefined, expect.stringMatching(/<h2>1\. Clocks \(Berkeley\).*<svg/s)]);
     writeFileSync(join(folder, 'to'), text().replace('<footer>', '<p class="own-note">Mine</p><footer>'));
     expect([(await exported('--report')).code, text()]).toEqual([2, expect.stringContaining('Mine')]);
+  });
+
+  it('becomes a report that says if events or the commands are missing', async () => {
+    const whole = join(folder, 'whole.jsonl');
+    await lockstep('run', 'member-returns', '--history', whole);
+    const lines = readFileSync(whole, 'utf8').trimEnd().split('\n');
+    writeFileSync(join(folder, 'cut.jsonl'), lines.slice(0, 500).join('\n'));
+    const missingIn = async (name) =>
+      (await exported('--report', name)).text().match(/(Events may be missing|This history has no record)[^<.]*/g);
+    const noCommands = 'This history has no record of the commands';
+    expect(await missingIn('whole.jsonl')).toBeNull();
+    expect(await missingIn('history.jsonl')).toEqual([noCommands]);
+    expect(await missingIn('cut.jsonl')).toEqual([
+      `Events may be missing or out of order: the file has 500 events, but was written with ${lines.length}`,
+      noCommands,
+    ]);
   });
 
   it('becomes a table of offsets, but not of a part of the run', async () => {
