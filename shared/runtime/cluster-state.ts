@@ -132,7 +132,7 @@ function applyEvent(state: ClusterState, event: HistoryEvent): ClusterState {
     case 'mutex.exited':
       return setActivity(state, 'inside', node, undefined);
     case 'node.switched':
-      return applySwitch(endsRequest(event) ? setActivity(state, 'waiting', node, undefined) : state, event);
+      return applySwitch(leavesLock(state, event) ? setActivity(state, 'waiting', node, undefined) : state, event);
     case 'node.opened':
       return setActivity(state, 'waiting', node, undefined);
     case 'heartbeat.suspected':
@@ -147,6 +147,13 @@ function applyEvent(state: ClusterState, event: HistoryEvent): ClusterState {
     default:
       return state;
   }
+}
+
+/** A new lock knows nothing of a request. A start with `seq` 0 is only inferred, and does not show the node's lock. */
+function leavesLock({ processes }: ClusterState, event: EventOf<'node.switched'>): boolean {
+  const { switched, start } = processes.get(event.node) ?? {};
+  if (switched !== undefined) return event.generation !== switched.generation;
+  return start === undefined || start.seq === 0 ? endsRequest(event) : event.generation !== 0;
 }
 
 function applySwitch(state: ClusterState, event: EventOf<'node.switched'>): ClusterState {

@@ -62,6 +62,11 @@ describe('the state of the cluster', () => {
     ['an exit', [[b, 'mutex.exited']], { ...undisturbed, inside: [] }],
     ['a second entry', [[a, 'mutex.entered']], { ...undisturbed, waiting: [], inside: [b, a] }],
     ['a switch of the lock', [[a, 'node.switched', { number: 1, generation: 1 }]], { ...undisturbed, waiting: [] }],
+    [
+      'a missed switch of the lock',
+      [[a, 'node.switched', { number: 2, generation: 1 }]],
+      { ...undisturbed, waiting: [] },
+    ],
     ['a switch of the clock', [[a, 'node.switched', { number: 1, generation: 0 }]], undisturbed],
     ['the opening of a lock', [[a, 'node.opened']], { ...undisturbed, waiting: [] }],
   ])('follows %s', (_, steps, expected) => expect(outline(fold(...busy, ...steps))).toEqual(expected));
