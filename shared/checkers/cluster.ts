@@ -1,56 +1,45 @@
 /**
- * The state of the cluster according to the history so far: which nodes are up, which leader each follows, which peers
- * each suspects, which nodes are in the critical section, and which links are losing messages.
+ * The checkers' view of the cluster: its state (`shared/runtime/cluster-state.ts`), and what they all need beyond that,
+ * such as its members, their names, and which links are losing messages.
  *
- * This class receives each event after the checkers do, so the checkers see the state just before the event.
+ * This class takes each event after the checkers do, so the checkers see the state just before the event.
  */
 
 import type { ElectionConfig } from '../algorithms/elections/config.ts';
 import { formatTerm, linkKey, type NodeId, type Term } from '../core/protocol.ts';
 import { type Clause, clause, joinClauses, nodeName } from '../core/text/clause.ts';
-import type { EventOf } from '../runtime/history.ts';
-import { compareSetupVersions, type SetupVersion } from '../runtime/node/node.ts';
-import { dispatchTo, type EventHandlers } from './invariant-checker.ts';
+import {
+  type ClusterState,
+  type DetectorState,
+  type HistoryEntry,
+  initialClusterState,
+  latestSwitchOf,
+  leadersOf,
+  nextClusterState,
+  type Requested,
+  type Switched,
+} from '../runtime/cluster-state.ts';
+import type { EventHandlers } from './invariant-checker.ts';
 
-/** The event by which a node accepts a leader, possibly itself. */
-export type Elected = EventOf<'election.elected'>;
-type Switched = EventOf<'node.switched'> & SetupVersion;
-/** One node's failure detector state, for each peer that it knows. */
-type DetectorState = ReadonlyMap<NodeId, 'suspected' | 'trusted'>;
 const emptyDetectorState: DetectorState = new Map();
 
 export class Cluster {
+  state = initialClusterState;
+  /** The state after the event that the checkers are handling. Between two events, it is `state`. */
+  next = initialClusterState;
   /** Members are only ever added. */
   readonly members = new Set<NodeId>();
-  /** The incarnation of each running node. */
-  readonly up = new Map<NodeId, number>();
   /** The highest incarnation ever seen of each node. It is read for every event, so it is an array by id. */
   readonly newest: number[] = [];
-  readonly follows = new Map<NodeId, Elected>();
   /** Every term that has had a leader. */
   readonly ledTerms = new Set<string>();
   /** Each node's latest request for the critical section, under any lock. */
-  readonly requested = new Map<NodeId, EventOf<'mutex.requested'>>();
-  /** The nodes whose latest request has not been granted. */
-  readonly waiting = new Set<NodeId>();
-  readonly inside = new Map<NodeId, EventOf<'mutex.entered'>>();
+  readonly requested = new Map<NodeId, Requested>();
   /** When a node last started or switched its algorithms. */
   setupChangedAt = 0;
   /** One clause for each name, because the checkers retain a description for every link. */
   readonly #names = new Map<NodeId, Clause>();
-  /** Each node's latest switch. A switch applies only to the incarnation that reported it. */
-  readonly #switched = new Map<NodeId, Switched>();
-  /** The newest switch that each node has sent or received. Only the message has the term that orders it. */
-  readonly #announced = new Map<NodeId, SetupVersion>();
-  /**
-   * The failure detector state of each node's latest incarnation. It is retained while the node is down, because the
-   * node may only have been unreachable.
-   */
-  readonly #detectors = new Map<NodeId, { readonly start: number; readonly of: DetectorState }>();
-  /**
-   * Caches `allTrusted`, which is read on almost every entry into the critical section. Cleared when a node starts,
-   * stops, or suspects or trusts a peer.
-   */
+  /** Caches `allTrusted`, which is read on almost every entry into the critical section. */
   #allTrusted: boolean | undefined;
   #ids: readonly NodeId[] = [];
   #ledger: readonly NodeId[] = [];
@@ -58,44 +47,18 @@ export class Cluster {
   readonly #on: EventHandlers = {
     'node.started': ({ node, name, role, incarnation, trueUs }) => {
       this.setupChangedAt = trueUs;
-      this.#clearNode(node);
       this.#names.set(node, nodeName(name));
       if (role === 'member') this.members.add(node);
       if (role === 'ledger') this.#ledger = [node];
-      this.up.set(node, incarnation);
       this.newest[node] = Math.max(incarnation, this.newest[node] ?? 0);
     },
-    'node.stopped': ({ node }) => {
-      this.#clearNode(node);
-      this.up.delete(node);
+    'node.switched': ({ trueUs }) => {
+      this.setupChangedAt = trueUs;
     },
-    'node.switched': (event, node) => {
-      this.setupChangedAt = event.trueUs;
-      const announced = this.#announced.get(node);
-      // A leader reports its own switch before it sends it.
-      const term = announced?.number === event.number ? announced.term : (this.follows.get(node)?.term ?? null);
-      if ((this.switchOf(node)?.number ?? 0) <= event.number) this.#switched.set(node, { ...event, term });
-    },
-    'election.elected': (event) => {
-      this.follows.set(event.node, event);
-      if (event.leader === event.node) this.ledTerms.add(formatTerm(event.term));
-    },
-    'election.stepped-down': ({ node }) => this.follows.delete(node),
-    'heartbeat.suspected': (event) => {
-      // A node that has never started is still a member.
-      this.members.add(event.peer);
-      this.#setPeerStatus(event, 'suspected');
-    },
-    'heartbeat.trusted': (event) => this.#setPeerStatus(event, 'trusted'),
-    'mutex.requested': (event, node) => {
-      this.requested.set(node, event);
-      this.waiting.add(node);
-    },
-    'mutex.entered': (event, node) => {
-      this.inside.set(node, event);
-      this.waiting.delete(node);
-    },
-    'mutex.exited': (_, node) => this.inside.delete(node),
+    'election.elected': ({ node, leader, term }) => leader === node && this.ledTerms.add(formatTerm(term)),
+    // A node that has never started is still a member.
+    'heartbeat.suspected': ({ peer }) => this.members.add(peer),
+    'mutex.requested': (event, node) => this.requested.set(node, event),
     'message.dropped': ({ node, to }) => this.#countLoss(node, to),
     'message.unanswered': ({ node, to }) => this.up.has(to) && this.#countLoss(node, to),
     'message.received': (event, node) => {
@@ -106,12 +69,34 @@ export class Cluster {
     this.#on,
     {
       readsMessage: (kind) => kind === 'node.switch',
-      'message.sent': (event) => this.#noteAnnounced(event),
-      'message.received': (event) => this.#noteAnnounced(event),
+      'message.sent': (event) => this.take(event),
+      'message.received': (event) => this.take(event),
     },
   ];
-  readonly observe = dispatchTo(this.handlers);
 
+  /** Sets `next`, before the checkers handle the entry. */
+  prepare(entry: HistoryEntry): void {
+    this.next = nextClusterState(this.state, entry);
+  }
+  /** Moves on to `next`, after they have handled it. */
+  advance(): void {
+    if (this.next.processes !== this.state.processes) this.#allTrusted = undefined;
+    this.state = this.next;
+  }
+  take(entry: HistoryEntry): void {
+    this.prepare(entry);
+    this.advance();
+  }
+
+  get up(): ClusterState['up'] {
+    return this.state.up;
+  }
+  get follows(): ClusterState['follows'] {
+    return this.state.follows;
+  }
+  get inside(): ClusterState['inside'] {
+    return this.state.inside;
+  }
   /** All members, in id order. */
   get ids(): readonly NodeId[] {
     if (this.#ids.length !== this.members.size) this.#ids = [...this.members].toSorted((a, b) => a - b);
@@ -128,14 +113,8 @@ export class Cluster {
   get down(): readonly NodeId[] {
     return [...this.members].filter((id) => !this.up.has(id));
   }
-  /**
-   * The latest algorithm switch known to any running node. If there is none, all nodes run their configured algorithms.
-   */
   get latestSwitch(): Switched | undefined {
-    return [...this.up.keys()]
-      .flatMap((id) => this.switchOf(id) ?? [])
-      .toSorted(compareSetupVersions)
-      .at(-1);
+    return latestSwitchOf(this.state);
   }
   /**
    * The election that `node` runs, or by default that of the latest switch. A node that is cut off or has restarted may
@@ -146,9 +125,8 @@ export class Cluster {
       (node === undefined ? this.latestSwitch : this.switchOf(node)) ?? {};
     return { ...configured, algorithm, mode };
   }
-  /** The nodes that consider themselves leader. */
   get leaders(): readonly NodeId[] {
-    return [...this.follows.values()].filter(({ node, leader }) => leader === node).map(({ node }) => node);
+    return leadersOf(this.state);
   }
   /** Whether every running member trusts every other running member. */
   get allTrusted(): boolean {
@@ -172,8 +150,8 @@ export class Cluster {
     return this.#consecutiveLosses.get(linkKey(from, to)) ?? 0;
   }
   detectorStateOf(id: NodeId): DetectorState {
-    const known = this.#detectors.get(id);
-    return known !== undefined && known.start === this.up.get(id) ? known.of : emptyDetectorState;
+    const latest = this.state.processes.get(id);
+    return latest === undefined || latest.state === 'down' ? emptyDetectorState : latest.detector;
   }
   /** Sets the name of a node whose start event is missing from an incomplete history. */
   setName(id: NodeId, name: string): void {
@@ -194,33 +172,10 @@ export class Cluster {
   }
 
   switchOf(node: NodeId): Switched | undefined {
-    const switched = this.#switched.get(node);
-    return switched?.incarnation === this.up.get(node) ? switched : undefined;
-  }
-
-  #noteAnnounced({ node, message }: EventOf<'message.sent' | 'message.received'>): void {
-    const before = this.#announced.get(node);
-    if (message.kind === 'node.switch' && (before === undefined || compareSetupVersions(message, before) > 0))
-      this.#announced.set(node, message);
-  }
-
-  #setPeerStatus(
-    { node, incarnation, peer }: EventOf<'heartbeat.suspected' | 'heartbeat.trusted'>,
-    status: 'suspected' | 'trusted',
-  ): void {
-    this.#allTrusted = undefined;
-    this.#detectors.set(node, { start: incarnation, of: new Map(this.detectorStateOf(node)).set(peer, status) });
+    return this.up.has(node) ? this.state.processes.get(node)?.switched : undefined;
   }
 
   #countLoss(from: NodeId, to: NodeId): void {
     this.#consecutiveLosses.set(linkKey(from, to), this.lossesOn(from, to) + 1);
-  }
-
-  #clearNode(node: NodeId): void {
-    this.#allTrusted = undefined;
-    this.follows.delete(node);
-    this.inside.delete(node);
-    this.waiting.delete(node);
-    this.#announced.delete(node);
   }
 }

@@ -5,23 +5,20 @@
 import type { DetectorConfig } from '../algorithms/failure-detector/heartbeat.ts';
 import type { NodeId } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
-import type { EventOf, HistoryEvent } from '../runtime/history.ts';
+import type { HistoryEvent } from '../runtime/history.ts';
 import { Cluster } from './cluster.ts';
 import { type FaultPlan, Faults } from './faults.ts';
 import { callAll, type EventKind, type Handler, type Route, RouteCache, routeTo } from './invariant-checker.ts';
 import type { Observer } from './observer.ts';
 
-/** An event that can change which algorithms the cluster runs. A switch is lost when all nodes that know it stop. */
-export type SetupEvent = EventOf<'node.started' | 'node.stopped' | 'node.switched' | 'node.opened'>;
-
 interface Subscriber {
   readonly observer: Observer;
   /** The result is cached until `reroute` is called. */
   readonly route: Route;
-  /** Called before any handler receives the event. */
-  readonly beforeSetup?: (event: SetupEvent) => void;
+  /** Called for an event that can change which algorithms the cluster runs, before any handler receives it. */
+  readonly beforeSetup?: (event: HistoryEvent) => void;
   /** Called after the cluster has received the event. */
-  readonly afterSetup?: (event: SetupEvent) => void;
+  readonly afterSetup?: (event: HistoryEvent) => void;
 }
 
 export class Dispatcher {
@@ -57,15 +54,18 @@ export class Dispatcher {
     // have the same shape.
     if (kind === 'message.sent') this.#dispatch(event, kind, event.node, event.incarnation, event.trueUs);
     else if (kind === 'message.received') this.#dispatch(event, kind, event.node, event.incarnation, event.trueUs);
-    else if (kind === 'node.started' || kind === 'node.stopped' || kind === 'node.switched' || kind === 'node.opened')
-      this.#dispatchSetup(event);
-    else this.#dispatch(event, kind, event.node, event.incarnation, event.trueUs);
+    else this.#dispatchOther(event, kind);
   }
 
-  #dispatchSetup(event: SetupEvent): void {
-    for (const { beforeSetup } of this.#subscribers) beforeSetup?.(event);
-    this.#dispatch(event, event.kind, event.node, event.incarnation, event.trueUs);
-    for (const { afterSetup } of this.#subscribers) afterSetup?.(event);
+  #dispatchOther(event: HistoryEvent, kind: EventKind): void {
+    const { cluster } = this;
+    cluster.prepare(event);
+    // A switch is lost when all nodes that know it stop.
+    const isSetup = kind === 'node.switched' || kind === 'node.opened' || cluster.next.up !== cluster.up;
+    if (isSetup) for (const { beforeSetup } of this.#subscribers) beforeSetup?.(event);
+    this.#dispatch(event, kind, event.node, event.incarnation, event.trueUs);
+    cluster.advance();
+    if (isSetup) for (const { afterSetup } of this.#subscribers) afterSetup?.(event);
   }
 
   #dispatch(event: HistoryEvent, kind: EventKind, node: NodeId, incarnation: number, at: TrueTime): void {

@@ -13,7 +13,7 @@ import { lapTimeOf } from '../algorithms/elections/options.ts';
 import { detectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
 import { type Duration, half, microseconds, shortest, type TrueTime } from '../core/time.ts';
 import type { HistoryEvent } from '../runtime/history.ts';
-import { Dispatcher, type SetupEvent } from './dispatcher.ts';
+import { Dispatcher } from './dispatcher.ts';
 import { agreement } from './election/agreement.ts';
 import type { CountedSeries } from './election/counts.ts';
 import { oneLeader } from './election/one-leader.ts';
@@ -132,7 +132,7 @@ export class ElectionChecker {
    * old algorithm, so the verdicts are taken before the event is handled. Before the first switch, a start cannot
    * change the algorithm. The verdicts are then skipped, because they compare all pairs of members and are slow.
    */
-  #takeVerdictsBefore({ kind, trueUs }: SetupEvent): void {
+  #takeVerdictsBefore({ kind, trueUs }: HistoryEvent): void {
     this.#wasSwitched ||= kind === 'node.switched';
     this.#verdictsBefore = this.#wasSwitched && kind !== 'node.opened' ? this.#invariants.verdicts(trueUs) : undefined;
   }

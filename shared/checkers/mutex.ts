@@ -13,7 +13,7 @@ import { isKindOfLock, isLease } from '../algorithms/locks/index.ts';
 import type { NodeId } from '../core/protocol.ts';
 import { type Duration, maxDriftOver, minus, type TrueTime } from '../core/time.ts';
 import type { HistoryEvent } from '../runtime/history.ts';
-import { Dispatcher, type SetupEvent } from './dispatcher.ts';
+import { Dispatcher } from './dispatcher.ts';
 import type { Findings } from './findings.ts';
 import { lastingAssumptionsOf } from './invariant-assumptions.ts';
 import {
@@ -189,7 +189,7 @@ export class MutexChecker {
     );
   }
 
-  #switchLock({ kind, trueUs: at }: SetupEvent): void {
+  #switchLock({ kind, trueUs: at }: HistoryEvent): void {
     this.#earlier = mergeVerdicts([], [...this.#earlier, ...(this.#previous?.pastViolations(at) ?? [])]);
     this.#atSwitch = this.#permanentVerdicts(at)
       .filter(({ isViolated }) => isViolated)

@@ -10,8 +10,8 @@ import { elections } from '../../algorithms/elections/index.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../core/protocol.ts';
 import { clause, type Text } from '../../core/text/clause.ts';
 import { formatTimes, pluralise } from '../../core/text/plural.ts';
+import type { Elected } from '../../runtime/cluster-state.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import type { Elected } from '../cluster.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 

@@ -10,7 +10,6 @@ import { isKindOfLock } from '../../algorithms/locks/index.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { type EventOf, type HistoryEvent, isMessageEvent, isMutexEvent } from '../../runtime/history.ts';
 import type { Cluster } from '../cluster.ts';
-import type { SetupEvent } from '../dispatcher.ts';
 import type { EventKind } from '../invariant-checker.ts';
 
 interface Lock {
@@ -31,13 +30,13 @@ type Filter = (event: HistoryEvent, node: NodeId) => boolean;
 export function trackActiveLocks(configured: Lock, cluster: Cluster) {
   let checked = configured;
   /** The lock that each node runs, if known, and the node's switch to it if it is not open there yet. */
-  const lockByNode = new Map<NodeId, Lock & { readonly start: number; readonly closedBy?: SetupEvent | undefined }>();
+  const lockByNode = new Map<NodeId, Lock & { readonly start: number; readonly closedBy?: HistoryEvent | undefined }>();
   /**
    * The nodes whose start or request is in the history. A critical section whose beginning is missing is not checked.
    */
   const known = new Set<NodeId>();
 
-  const closedBy = (node: NodeId): SetupEvent | undefined => lockByNode.get(node)?.closedBy;
+  const closedBy = (node: NodeId): HistoryEvent | undefined => lockByNode.get(node)?.closedBy;
   const isRunBy = (node: NodeId, lock: Lock): boolean => {
     const own = lockByNode.get(node);
     return own === undefined || isSame(own, lock);
@@ -47,7 +46,7 @@ export function trackActiveLocks(configured: Lock, cluster: Cluster) {
    * A node that reports its own start runs the configured lock. If the console only inferred the start (`seq` is zero),
    * the node counts as running the lock that is being checked, until it reports a switch.
    */
-  function track(event: SetupEvent): void {
+  function track(event: HistoryEvent): void {
     const { node, incarnation: start } = event;
     const own = lockByNode.get(node);
     if (event.kind === 'node.started' && own?.start !== start)
@@ -86,7 +85,7 @@ export function trackActiveLocks(configured: Lock, cluster: Cluster) {
     uncheckedWaits: (): readonly UncheckedWait[] =>
       cluster.live.flatMap((node) => {
         const mutex = lockByNode.get(node)?.mutex ?? null;
-        const isUnchecked = cluster.waiting.has(node) && !(known.has(node) && isRunBy(node, checked));
+        const isUnchecked = cluster.state.waiting.has(node) && !(known.has(node) && isRunBy(node, checked));
         const event = closedBy(node) ?? (isUnchecked ? cluster.requested.get(node) : undefined);
         return event === undefined || mutex === null ? [] : [{ event, mutex }];
       }),
@@ -96,7 +95,7 @@ export function trackActiveLocks(configured: Lock, cluster: Cluster) {
      * once it is open on a running node. It can be an older lock: a leader that missed a switch may overrule it, and all
      * nodes that know a switch may stop.
      */
-    changes(event: SetupEvent): boolean {
+    changes(event: HistoryEvent): boolean {
       track(event);
       const newest = cluster.latestSwitch ?? configured;
       const isOpenOn = (node: NodeId): boolean =>

@@ -11,7 +11,6 @@ import type { LockRun } from './run.ts';
 
 export function checkEntries({ observer, cluster, waiting }: LockRun): InvariantChecker {
   const findings = observer.createFindings('mutex.entries', []);
-  const { inside } = cluster;
   let count = 0;
 
   function check(event: HistoryEvent, isValid: boolean, problem: Text): void {
@@ -32,7 +31,7 @@ export function checkEntries({ observer, cluster, waiting }: LockRun): Invariant
   return {
     on: {
       'mutex.requested': (event) =>
-        check(event, !inside.has(event.node), 'made a request while in the critical section'),
+        check(event, !cluster.inside.has(event.node), 'made a request while in the critical section'),
       'mutex.entered': (event) => {
         count += 1;
         check(
@@ -44,7 +43,7 @@ export function checkEntries({ observer, cluster, waiting }: LockRun): Invariant
       'mutex.exited': (event) =>
         check(
           event,
-          inside.get(event.node)?.request === event.request,
+          cluster.inside.get(event.node)?.request === event.request,
           'exited the critical section without having entered it',
         ),
     },

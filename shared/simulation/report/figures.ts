@@ -3,12 +3,12 @@
  * the critical section, and verdicts.
  */
 
-import { Cluster } from '../../checkers/cluster.ts';
 import { Copies } from '../../checkers/copies.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import { fullNameOf } from '../../core/message-names.ts';
 import { formatTerm } from '../../core/protocol.ts';
 import { type Duration, elapsed, type TrueTime } from '../../core/time.ts';
+import { type ClusterState, initialClusterState, nextClusterState } from '../../runtime/cluster-state.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import { type CheckResult, endOf, type Run } from '../scenario/scenario.ts';
 import { LockWaits } from './lock-waits.ts';
@@ -43,10 +43,10 @@ export function figuresOf(
 export class FiguresFold {
   readonly #messages = new Map<string, number>();
   readonly #terms = new Set<string>();
-  readonly #cluster = new Cluster();
   readonly #copies = new Copies();
   readonly #waits = new LockWaits();
   readonly #counts = { delivered: 0, lost: 0, entries: 0 };
+  #state = initialClusterState;
   #waited: Totals = noDurations;
   #leaderless: Totals = noDurations;
   #leaderlessSince: TrueTime | undefined;
@@ -61,10 +61,12 @@ export class FiguresFold {
   observe(event: HistoryEvent): void {
     if (event.trueUs > this.#end) this.#end = event.trueUs;
     if (!this.#copies.observe(event)) this.#count(event);
-    this.#waits.observe(event);
+    const before = this.#state;
+    this.#state = nextClusterState(before, event);
+    if (this.#state === before) return;
+    this.#waits.observe(event, this.#state);
     this.#waited = this.#waits.takeEnded().reduce(addDuration, this.#waited);
-    this.#cluster.observe(event);
-    const isAgreed = hasAgreedLeader(this.#cluster);
+    const isAgreed = hasAgreedLeader(this.#state);
     if (isAgreed) this.#leaderless = this.#leaderlessUntil(event.trueUs);
     this.#leaderlessSince = isAgreed ? undefined : (this.#leaderlessSince ?? event.trueUs);
   }
@@ -122,7 +124,8 @@ const addDuration = ({ count, totalMs, longestMs }: Totals, us: Duration): Total
   longestMs: Math.max(longestMs, us / 1e3),
 });
 
-function hasAgreedLeader({ live, follows }: Cluster): boolean {
+function hasAgreedLeader({ processes, up, follows }: ClusterState): boolean {
+  const live = [...up.keys()].filter((id) => processes.get(id)?.start?.role === 'member');
   const leader = live[0] === undefined ? undefined : follows.get(live[0])?.leader;
   return leader !== undefined && live.includes(leader) && live.every((id) => follows.get(id)?.leader === leader);
 }

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, elapsed, type TrueTime } from '../../core/time.ts';
+import type { ClusterState } from '../../runtime/cluster-state.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 
 export class LockWaits {
@@ -9,13 +10,14 @@ export class LockWaits {
   /** The time of each node's pending request. */
   readonly #pending = new Map<NodeId, TrueTime>();
 
-  observe(event: HistoryEvent): void {
+  /** `state` is the state after the event. */
+  observe(event: HistoryEvent, state: ClusterState): void {
     const { node, trueUs } = event;
     const since = this.#pending.get(node);
     // A node that is waiting when the lock is switched requests again. Its wait counts from the first request.
     if (event.kind === 'mutex.requested') this.#pending.set(node, since ?? trueUs);
     else if (event.kind === 'mutex.entered') this.#end(node, event.waited);
-    else if (since !== undefined && abandonsRequest(event)) this.#end(node, elapsed(since, trueUs));
+    else if (since !== undefined && abandonsRequest(event, state)) this.#end(node, elapsed(since, trueUs));
   }
 
   /** The number of nodes that still wait. */
@@ -39,7 +41,5 @@ export class LockWaits {
   }
 }
 
-const abandonsRequest = (event: HistoryEvent): boolean =>
-  event.kind === 'node.stopped' ||
-  event.kind === 'node.started' ||
-  (event.kind === 'node.switched' && event.mutex === null);
+const abandonsRequest = (event: HistoryEvent, { up }: ClusterState): boolean =>
+  !up.has(event.node) || event.kind === 'node.started' || (event.kind === 'node.switched' && event.mutex === null);

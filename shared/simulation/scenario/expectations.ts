@@ -3,17 +3,16 @@
  * is a fold, because a file can describe a run whose history does not fit into memory.
  */
 
-import { Cluster } from '../../checkers/cluster.ts';
 import { Copies } from '../../checkers/copies.ts';
 import { fullNameOf } from '../../core/message-names.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause, joinClauses, type Text } from '../../core/text/clause.ts';
 import { formatTimes, pluralise } from '../../core/text/plural.ts';
 import { type Duration, later, sum } from '../../core/time.ts';
-import type { HistoryEvent } from '../../runtime/history.ts';
+import { type ClusterState, initialClusterState, leadersOf, nextClusterState } from '../../runtime/cluster-state.ts';
 import { partOf } from '../../runtime/node/routing.ts';
-import { errorAt, pendingAt } from '../../runtime/oracle.ts';
-import { describeFinalLeaders, finalLeaders, leaderKinds } from './final-leaders.ts';
+import { type ClockSegment, errorAt, pendingAt } from '../../runtime/oracle.ts';
+import { describeLeaders, leadersIn } from './final-leaders.ts';
 import type { Expectation, ExpectationFold, Run, RunContext, ScenarioNode } from './scenario.ts';
 import { formatExact } from './text.ts';
 
@@ -65,41 +64,32 @@ function defineExpectation(says: Text, field: NonNullable<Expectation['field']>,
   };
 }
 
-/** The fold of a check that depends only on each node's last event of `kinds`. */
-function foldLastEvents(
-  kinds: readonly HistoryEvent['kind'][],
-  met: (run: Run) => boolean,
-  instead: (run: Run) => Text,
-): Fold {
-  const last = new Map<NodeId, HistoryEvent>();
-  const withHistory = (run: RunContext): Run => ({ ...run, history: [...last.values()] });
-  return {
-    observe: (event) => kinds.includes(event.kind) && last.set(event.node, event),
-    met: (run) => met(withHistory(run)),
-    instead: (run) => instead(withHistory(run)),
-  };
-}
-
 /** `null` expects that no member follows a leader. */
 function expectLeader(leader: ScenarioNode | null): Expectation {
   const says = leader === null ? 'there is no leader at the end' : `all members follow ${leader.name} at the end`;
-  const met = (run: Run): boolean => {
-    const leaders = [...finalLeaders(run).values()];
-    return leaders.length > 0 && leaders.every((id) => id === leader?.id);
-  };
-  return defineExpectation(says, { leader: leader === null ? 'nobody' : leader.name }, () =>
-    foldLastEvents(leaderKinds, met, describeFinalLeaders),
-  );
+  return defineExpectation(says, { leader: leader === null ? 'nobody' : leader.name }, () => {
+    let state = initialClusterState;
+    return {
+      observe: (event) => {
+        state = nextClusterState(state, event);
+      },
+      met: ({ scenario }) => {
+        const leaders = [...leadersIn(state, scenario).values()];
+        return leaders.length > 0 && leaders.every((id) => id === leader?.id);
+      },
+      instead: ({ scenario }) => describeLeaders(state, scenario),
+    };
+  });
 }
 
 const expectLeaderCount = (leaders: number): Expectation =>
   defineExpectation(`the maximum number of simultaneous leaders is ${leaders}`, { leaders }, () => {
-    const cluster = new Cluster();
+    let state = initialClusterState;
     let max = 0;
     return {
       observe: (event) => {
-        cluster.observe(event);
-        if (event.kind === 'election.elected') max = Math.max(max, cluster.leaders.length);
+        state = nextClusterState(state, event);
+        if (event.kind === 'election.elected') max = Math.max(max, leadersOf(state).length);
       },
       met: () => max === leaders,
       instead: () => `it is ${max}`,
@@ -152,12 +142,8 @@ function expectMessages(group: string, [min, max]: readonly [number, number], ma
   });
 }
 
-const clockKinds: readonly HistoryEvent['kind'][] = ['clock.line', 'node.stopped'];
-
-/** How far a clock is ahead of true time at the end, and will be after its slew. `undefined` if the node is down. */
-function finalOffset({ history, from, scenario }: Run, { id }: ScenarioNode): FinalOffset | undefined {
-  const last = history.findLast(({ kind, node }) => node === id && clockKinds.includes(kind));
-  if (last?.kind !== 'clock.line') return undefined;
+/** How far a clock is ahead of true time at the end, and will be after its slew. */
+function finalOffset({ from, scenario }: RunContext, last: ClockSegment): FinalOffset {
   const end = later(from, scenario.span);
   return { shown: errorAt(last, end), target: sum(errorAt(last, end), pendingAt(last, end)) };
 }
@@ -166,11 +152,15 @@ type FinalOffset = Readonly<Record<'shown' | 'target', Duration>>;
 
 /** `null` stands for every node that is running at the end. */
 function expectClock(node: ScenarioNode | null, offset: Duration, within: Duration): Expectation {
-  const differencesIn = (run: Run): readonly Text[] => {
-    const clocks = (node === null ? run.scenario.nodes : [node]).map((each) => ({
-      name: each.name,
-      found: finalOffset(run, each),
-    }));
+  const differencesIn = (
+    run: RunContext,
+    { up }: ClusterState,
+    segments: ReadonlyMap<NodeId, ClockSegment>,
+  ): readonly Text[] => {
+    const clocks = (node === null ? run.scenario.nodes : [node]).map(({ id, name }) => {
+      const last = up.has(id) ? segments.get(id) : undefined;
+      return { name, found: last && finalOffset(run, last) };
+    });
     if (clocks.every(({ found }) => found === undefined)) return [`${node?.name ?? 'every node'} is down`];
     return clocks.flatMap(({ name, found }) =>
       found === undefined || Math.abs(found.target - offset) <= within + run.jitter
@@ -181,8 +171,17 @@ function expectClock(node: ScenarioNode | null, offset: Duration, within: Durati
     );
   };
   const says = clause`${node === null ? 'every clock' : `the clock of ${node.name}`} ends at ${amount(offset, 'offset')} from true time, within ${formatExact(within)}`;
-  const met = (run: Run): boolean => differencesIn(run).length === 0;
-  const instead = (run: Run): Text => joinClauses(differencesIn(run), ', ');
   const field = { clocks: { [node?.name ?? 'all']: formatExact(offset) }, within: formatExact(within) };
-  return defineExpectation(says, field, () => foldLastEvents(clockKinds, met, instead));
+  return defineExpectation(says, field, () => {
+    const segments = new Map<NodeId, ClockSegment>();
+    let state = initialClusterState;
+    return {
+      observe: (event) => {
+        state = nextClusterState(state, event);
+        if (event.kind === 'clock.line') segments.set(event.node, event);
+      },
+      met: (run) => differencesIn(run, state, segments).length === 0,
+      instead: (run) => joinClauses(differencesIn(run, state, segments), ', '),
+    };
+  });
 }

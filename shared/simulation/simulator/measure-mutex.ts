@@ -131,7 +131,7 @@ export function* runMutexBatch(
     const run = runOnce({ ...experiment, seed }, lock, (event) => {
       checker.observe(event);
       observe(event);
-      requests.observe(event);
+      requests.observe(event, checker.cluster.state);
       if (event.kind === 'mutex.exited') holds.push(event.held);
     });
     const { counts, at, isFinished } = yield* withVerdictsSoFar(run, (stoppedAt) => checker.verdicts(stoppedAt));

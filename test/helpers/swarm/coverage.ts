@@ -4,7 +4,8 @@
  * to.
  */
 
-import { Cluster } from '../../../shared/checkers/cluster.ts';
+import type { Cluster } from '../../../shared/checkers/cluster.ts';
+import { Dispatcher } from '../../../shared/checkers/dispatcher.ts';
 import { decodeReason } from '../../../shared/core/reasons.ts';
 import { ppm, seconds } from '../../../shared/core/time.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
@@ -93,7 +94,7 @@ export const goalOptions: Readonly<
 /** Tracks which goals the runs of a swarm have reached. */
 export class Coverage {
   readonly #unreached = new Map(Object.entries(goals));
-  #cluster = new Cluster();
+  #dispatcher = new Dispatcher();
 
   get missing(): readonly string[] {
     return [...this.#unreached.keys()];
@@ -101,12 +102,13 @@ export class Coverage {
 
   /** Resets the cluster state for the next run. */
   startRun(): void {
-    this.#cluster = new Cluster();
+    this.#dispatcher = new Dispatcher();
   }
 
   observe(event: HistoryEvent): void {
     if (this.#unreached.size === 0) return;
-    for (const [name, matches] of this.#unreached) if (matches(event, this.#cluster)) this.#unreached.delete(name);
-    this.#cluster.observe(event);
+    for (const [name, matches] of this.#unreached)
+      if (matches(event, this.#dispatcher.cluster)) this.#unreached.delete(name);
+    this.#dispatcher.observe(event);
   }
 }

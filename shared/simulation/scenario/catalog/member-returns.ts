@@ -1,23 +1,20 @@
 /** A crash and a recovery: one member is killed, the others stay synchronised, and the member restarts. */
 
 import { seconds } from '../../../core/time.ts';
+import { initialClusterState, nextClusterState, stateOf } from '../../../runtime/cluster-state.ts';
 import type { Run, Scenario } from '../scenario.ts';
 import { berkeleyFour } from './berkeley-four.ts';
 import { countEvents, endsSynchronised, startsUnsynchronised } from './expectations.ts';
 
 const { labSheet, ...four } = berkeleyFour;
 
-/** The events between the stop of the named node and its next start. */
 function eventsWhileDown({ history, scenario }: Run, name: string): Run['history'] {
   const node = scenario.nodes.find((n) => n.name === name)?.id;
-  const afterStop = history.slice(history.findIndex((e) => e.kind === 'node.stopped' && e.node === node) + 1);
-  return afterStop.slice(
-    0,
-    Math.max(
-      0,
-      afterStop.findIndex((e) => e.kind === 'node.started' && e.node === node),
-    ),
-  );
+  let state = initialClusterState;
+  return history.filter((event) => {
+    state = nextClusterState(state, event);
+    return node !== undefined && stateOf(state, node) === 'down';
+  });
 }
 
 export const memberReturns: Scenario = {

@@ -11,9 +11,10 @@ import { totalDelivered } from '../../../../checkers/election/counts.ts';
 import { manualElectionOf } from '../../../../checkers/run-checker.ts';
 import { nodeId } from '../../../../core/protocol.ts';
 import { half, milliseconds, ppm, seconds } from '../../../../core/time.ts';
+import { clusterStateOf, stateOf } from '../../../../runtime/cluster-state.ts';
 import { constantDelay } from '../../../../runtime/faults/delay.ts';
 import { electionConfigOf } from '../../../../runtime/tuning.ts';
-import { describeFinalLeaders, finalLeaderEvent } from '../../final-leaders.ts';
+import { describeFinalLeaders } from '../../final-leaders.ts';
 import type { Expectation, Run, Scenario } from '../../scenario.ts';
 import { formatBullySheet, formatRingSheet } from './sheet.ts';
 
@@ -58,10 +59,11 @@ const expectLeader = (leader: number): Expectation => ({
   field: { leader: names[leader - 1] ?? leader },
   met: ({ history, scenario }) => {
     const startedAt = history.find((e) => e.kind === 'election.started')?.trueUs ?? Number.POSITIVE_INFINITY;
+    const state = clusterStateOf(history);
     return scenario.nodes
-      .filter(({ id }) => !history.some((e) => e.kind === 'node.stopped' && e.node === id))
+      .filter(({ id }) => stateOf(state, id) !== 'down')
       .every(({ id }) => {
-        const last = finalLeaderEvent(history, id);
+        const last = state.follows.get(id);
         return last?.leader === leader && last.trueUs >= startedAt;
       });
   },

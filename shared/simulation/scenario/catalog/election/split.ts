@@ -8,7 +8,7 @@ import type { Mode } from '../../../../algorithms/elections/config.ts';
 import { nodeId } from '../../../../core/protocol.ts';
 import { later, milliseconds, ppm, seconds } from '../../../../core/time.ts';
 import { uniformDelay } from '../../../../runtime/faults/delay.ts';
-import { finalLeaderEvent } from '../../final-leaders.ts';
+import { finalLeaders } from '../../final-leaders.ts';
 import type { Run, Scenario } from '../../scenario.ts';
 
 const majority = ['kmc', 'mit', 'tapmi'];
@@ -60,7 +60,7 @@ const hasLostLeadership = (run: Run, leader: number): boolean =>
 
 const agreesAfterHeal = {
   says: 'all members follow master at the end',
-  met: ({ history, scenario }: Run) => scenario.nodes.every(({ id }) => finalLeaderEvent(history, id)?.leader === 5),
+  met: (run: Run) => run.scenario.nodes.every(({ id }) => finalLeaders(run).get(id) === 5),
 };
 
 export const splitClassic: Scenario = {
