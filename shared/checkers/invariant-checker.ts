@@ -21,6 +21,8 @@ export type EventHandlers = {
 } & {
   /** Called for every event, before the handler for its kind. */
   readonly each?: Handler;
+  /** The same, but not for sends and receipts. It finds a change by comparing the cluster's `state` and `next`. */
+  readonly compareState?: Handler;
   /**
    * Selects the message kinds for which the handlers of `message.sent` and `message.received` are called. Default: all.
    * The answer for a kind must never change.
@@ -54,13 +56,15 @@ export type Route = (kind: EventKind, messageKind: string | undefined) => readon
 export function routeTo(handlers: readonly EventHandlers[]): Route {
   const tables = handlers.map((on) => ({
     each: on.each,
+    compareState: on.compareState,
     readsMessage: on.readsMessage,
     ofKind: new Map(Object.entries(on)),
   }));
   return (kind, messageKind) => {
     const selected: Handler[] = [];
-    for (const { each, readsMessage, ofKind } of tables) {
+    for (const { each, compareState, readsMessage, ofKind } of tables) {
       if (each !== undefined) selected.push(each);
+      if (compareState !== undefined && messageKind === undefined) selected.push(compareState);
       const handler = ofKind.get(kind) as Handler | undefined;
       if (handler !== undefined && (messageKind === undefined || readsMessage?.(messageKind) !== false))
         selected.push(handler);

@@ -64,9 +64,7 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
 
   return {
     on: {
-      'node.started': end,
-      'node.stopped': end,
-      'election.stepped-down': end,
+      compareState: (event, node) => !cluster.next.follows.has(node) && end(event),
       'election.elected': (event) => {
         const { node, leader, term } = event;
         const leadership = leaderships.get(node);

@@ -28,20 +28,21 @@ export function oneLease(observer: Observer, configured: ElectionConfig): Invari
   let overlap: Violation | undefined;
   const isSafe = (node?: NodeId): boolean => cluster.electionConfig(configured, node).mode === 'safe';
   const end = ({ node }: HistoryEvent): boolean => leases.delete(node);
+  const listHeld = (at: TrueTime): readonly Lease[] =>
+    [...leases.values()].filter((lease) => endOf(lease) > at && cluster.up.has(lease.node));
   /** The holder measures its lease on its own clock, which may run slow by up to the maximum drift. */
   const latestEndOf = ({ trueUs, lasts }: Lease): TrueTime =>
     later(trueUs, microseconds(lasts / (1 - (observer.limits.drift ?? 0) / 1e6)));
   return {
     on: {
       'node.started': end,
-      'node.stopped': end,
       'election.stepped-down': end,
       'node.switched': (event) => event.mode !== 'safe' && end(event),
       'election.lease': (event) => {
         count += 1;
         leases.set(event.node, event);
-        for (const other of leases.values()) {
-          if (other.node === event.node || endOf(other) <= event.trueUs) continue;
+        for (const other of listHeld(event.trueUs)) {
+          if (other.node === event.node) continue;
           const description = clause`${cluster.formatLeader(other)} and ${cluster.formatLeader(event)} both hold a lease`;
           overlap = { kind: 'conflict', at: event.trueUs, since: other.trueUs, description, proof: [other, event] };
           findings.record(overlap);
@@ -64,7 +65,7 @@ export function oneLease(observer: Observer, configured: ElectionConfig): Invari
       },
     },
     verdicts(at) {
-      const holders = [...leases.values()].filter((lease) => endOf(lease) > at);
+      const holders = listHeld(at);
       const found = findings.verdicts(
         at,
         count,
