@@ -68,9 +68,10 @@ export class ClockChecker {
     dispatcher: Dispatcher = new Dispatcher(),
   ) {
     const { hosts } = this;
-    const running = new RunningSettings();
+    const { cluster } = dispatcher;
+    const running = new RunningSettings(cluster);
     const gammaOf = (coordinator: NodeId): Duration =>
-      setup === undefined ? gamma : withPeriod(setup, running.periodOf(coordinator)).berkeley.gamma;
+      setup === undefined ? gamma : withPeriod(setup, cluster.switchOf(coordinator)?.period).berkeley.gamma;
     const observer = new Observer(
       {
         get aftermath(): Duration {

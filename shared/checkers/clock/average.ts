@@ -18,7 +18,7 @@ import type { Assumption } from '../../core/assumptions.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause, type Text } from '../../core/text/clause.ts';
 import { type Duration, longest, mean, minus, none, shortest, sum, type TrueTime } from '../../core/time.ts';
-import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
+import type { EventOf } from '../../runtime/history.ts';
 import { errorAt, pendingAt, targetErrorAt } from '../../runtime/oracle.ts';
 import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
@@ -43,7 +43,7 @@ interface CurrentRound {
   readonly round: number;
   /** The offsets that the coordinator has read. */
   readonly offsets: Map<NodeId, Duration>;
-  /** The clocks that were corrected, started or stopped since the round began, so that their readings are out of date. */
+  /** The clocks that were corrected or started since the round began, so that their readings are out of date. */
   readonly disturbed: Set<NodeId>;
   /** The clocks that had a fault since it began. Each may have been read before or after its fault. */
   readonly changed: Set<NodeId>;
@@ -73,10 +73,6 @@ export function averageChecker(
   let rounds = 0;
   /** Rounds that took the median although another rule is configured. */
   let fallbacks = 0;
-
-  function disturb({ node }: HistoryEvent): void {
-    for (const { disturbed } of currentRounds.values()) disturbed.add(node);
-  }
 
   /**
    * A coordinator's next round starts while its previous adjustments are in transit. It reads no clock until those
@@ -235,16 +231,15 @@ export function averageChecker(
   return {
     tally,
     on: {
-      'node.started': (event) => {
-        forgetCorrections(event.node);
-        disturb(event);
+      'node.started': ({ node }) => {
+        forgetCorrections(node);
+        for (const { disturbed } of currentRounds.values()) disturbed.add(node);
       },
       ...onCorrection(({ node }) => corrected.add(node)),
       'berkeley.ignored': ({ node, reason }) => reason === 'panic' && forgetCorrections(node),
       'berkeley.excluded': ({ node, of }) => excluded.set(node, (excluded.get(node) ?? new Set<NodeId>()).add(of)),
       'berkeley.readmitted': ({ node, of }) => excluded.get(node)?.delete(of),
       'election.elected': ({ node }) => excluded.delete(node),
-      'node.stopped': disturb,
       'clock.fault': ({ node }) => {
         for (const { changed } of currentRounds.values()) changed.add(node);
       },

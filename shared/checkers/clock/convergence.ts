@@ -206,8 +206,6 @@ export function convergenceCheckers(
       'node.started': (event, node) => {
         if (event.role !== 'ledger') records.set(node, { name: event.name, role: event.role, record: {} });
         record(event);
-      },
-      'node.stopped': ({ node }) => {
         far.delete(node);
         unapplied.delete(node);
       },

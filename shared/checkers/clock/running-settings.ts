@@ -1,13 +1,12 @@
 /** Follows the switches that change the period of the clock algorithms, or stop them. */
 
-import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, longest, none } from '../../core/time.ts';
-import { isStopped, type SyncMethod } from '../../runtime/node/setup.ts';
+import type { ClusterState } from '../../runtime/cluster-state.ts';
+import { isStopped } from '../../runtime/node/setup.ts';
+import type { Cluster } from '../cluster.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 
 export class RunningSettings {
-  /** The latest switch of each running member. */
-  readonly #methods = new Map<NodeId, SyncMethod>();
   /** The longest period that a running member has switched to, if any has. */
   period: Duration | undefined;
   /** The longest period that any member has ever switched to. */
@@ -16,20 +15,14 @@ export class RunningSettings {
   isStopped = false;
 
   /** These must receive each event before the checkers do. */
-  readonly on: EventHandlers = {
-    'node.switched': (event, node) => this.#update(node, event),
-    'node.started': ({ node }) => this.#update(node, undefined),
-    'node.stopped': ({ node }) => this.#update(node, undefined),
-  };
+  readonly on: EventHandlers;
 
-  periodOf(node: NodeId): Duration | undefined {
-    return this.#methods.get(node)?.period;
+  constructor(cluster: Cluster) {
+    this.on = { compareState: () => cluster.next.processes !== cluster.state.processes && this.#update(cluster.next) };
   }
 
-  #update(node: NodeId, method: SyncMethod | undefined): void {
-    if (method === undefined) this.#methods.delete(node);
-    else this.#methods.set(node, method);
-    const methods = [...this.#methods.values()];
+  #update({ up, processes }: ClusterState): void {
+    const methods = [...up.keys()].flatMap((node) => processes.get(node)?.switched ?? []);
     const periods = methods.flatMap(({ period }) => period ?? []);
     this.period = periods.length === 0 ? undefined : longest(...periods);
     this.longestPeriod = longest(this.longestPeriod, ...periods);
