@@ -29,6 +29,7 @@ export class Cluster {
   next = initialClusterState;
   /** Members are only ever added. */
   readonly members = new Set<NodeId>();
+  ledger: NodeId | undefined;
   /** The highest incarnation ever seen of each node. It is read for every event, so it is an array by id. */
   readonly newest: number[] = [];
   /** Every term that has had a leader. */
@@ -42,14 +43,13 @@ export class Cluster {
   /** Caches `allTrusted`, which is read on almost every entry into the critical section. */
   #allTrusted: boolean | undefined;
   #ids: readonly NodeId[] = [];
-  #ledger: readonly NodeId[] = [];
   readonly #consecutiveLosses = new Map<number, number>();
   readonly #on: EventHandlers = {
     'node.started': ({ node, name, role, incarnation, trueUs }) => {
       this.setupChangedAt = trueUs;
       this.#names.set(node, nodeName(name));
       if (role === 'member') this.members.add(node);
-      if (role === 'ledger') this.#ledger = [node];
+      if (role === 'ledger') this.ledger = node;
       this.newest[node] = Math.max(incarnation, this.newest[node] ?? 0);
     },
     'node.switched': ({ trueUs }) => {
@@ -104,7 +104,7 @@ export class Cluster {
   }
   /** The nodes on which other nodes depend: all but the devices. */
   get membersAndLedger(): readonly NodeId[] {
-    return [...this.ids, ...this.#ledger];
+    return this.ledger === undefined ? this.ids : [...this.ids, this.ledger];
   }
   /** The members that are up. */
   get live(): readonly NodeId[] {

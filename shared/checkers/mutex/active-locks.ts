@@ -63,8 +63,8 @@ export function trackActiveLocks(configured: Lock, cluster: Cluster) {
   const isRelevantLoss: Filter = (event, node) =>
     isOfChecked(event, node) || !isLockMessage((event as MessageTrafficEvent).message.kind);
 
-  const noteStartOrStop: Filter = ({ kind, seq }, node) => {
-    if (kind === 'node.started' && seq > 0) known.add(node);
+  const noteStart: Filter = ({ seq }, node) => {
+    if (seq > 0) known.add(node);
     else known.delete(node);
     return true;
   };
@@ -115,7 +115,7 @@ export function trackActiveLocks(configured: Lock, cluster: Cluster) {
       if (kind === 'message.sent') return isOfChecked;
       if (kind === 'message.received') return isRelevantReceipt;
       if (isMessageEvent(kind)) return isRelevantLoss;
-      if (kind === 'node.started' || kind === 'node.stopped') return noteStartOrStop;
+      if (kind === 'node.started') return noteStart;
       if (kind === 'mutex.requested') return isRelevantRequest;
       return isMutexEvent(kind) ? isRelevantMutexEvent : undefined;
     },

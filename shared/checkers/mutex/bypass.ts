@@ -13,8 +13,9 @@ import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
 import { clause } from '../../core/text/clause.ts';
 import { formatTimes } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
+import type { Entered, Requested } from '../../runtime/cluster-state.ts';
 import type { EventOf } from '../../runtime/history.ts';
-import type { Entered, LockRun, Requested } from './run.ts';
+import type { LockRun } from './run.ts';
 
 interface Wait {
   changes: number;
@@ -31,7 +32,7 @@ interface Wait {
   receivedBy: Set<NodeId>;
 }
 
-export function checkBypass({ descriptor, observer, cluster, waiting, isCounted, purposeOf }: LockRun) {
+export function checkBypass({ descriptor, observer, cluster, waitingOf, listWaiting, isCounted, purposeOf }: LockRun) {
   const findings = observer.createFindings('mutex.bypass', []);
   /** The wait of each node's latest request. */
   const waits = new Map<NodeId, Wait>();
@@ -42,7 +43,7 @@ export function checkBypass({ descriptor, observer, cluster, waiting, isCounted,
   let entered = 0;
   const limit = (): number =>
     descriptor.fairness === 'bounded-bypass' ? cluster.members.size - 1 : Number.POSITIVE_INFINITY;
-  const waitOf = (node: NodeId): Wait | undefined => (waiting.has(node) ? waits.get(node) : undefined);
+  const waitOf = (node: NodeId): Wait | undefined => waitingOf(node) && waits.get(node);
 
   /** `epoch` is `undefined` if the lock has no epochs, or if the history does not record them. */
   function handleRequest(node: NodeId, from: NodeId, epoch: Term | undefined): void {
@@ -98,11 +99,11 @@ export function checkBypass({ descriptor, observer, cluster, waiting, isCounted,
       'message.received': ({ from, message, sentLamport }: EventOf<'message.received'>, node: NodeId) => {
         if (descriptor.topology === 'ring') visited.set(node, observer.calm.changes);
         // On a slow link, this may be an earlier request of the same node.
-        else if (sentLamport >= (waiting.get(from)?.lamport ?? 0))
+        else if (sentLamport >= (waitingOf(from)?.lamport ?? 0))
           handleRequest(node, from, 'epoch' in message ? (message.epoch ?? undefined) : undefined);
       },
       'mutex.entered': (event: Entered) => {
-        for (const node of waiting.keys()) {
+        for (const { node } of listWaiting()) {
           const wait = waits.get(node);
           if (wait === undefined) continue;
           if (node !== event.node) countBypass(node, wait, event);

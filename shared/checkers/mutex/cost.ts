@@ -69,7 +69,7 @@ export function checkMessageCost(run: LockRun, tokens: TokenTracker | undefined)
  * Counts the messages of all entries together, in windows. Each change starts a new window, and windows without an
  * entry are ignored.
  */
-function trackPooledCost({ observer, cluster, waiting, isCounted }: LockRun, formula: () => Cost) {
+function trackPooledCost({ observer, cluster, listWaiting, isCounted }: LockRun, formula: () => Cost) {
   const copies = new Copies();
   const closed = { messages: 0, entries: 0, requests: 0 };
   /**
@@ -89,7 +89,7 @@ function trackPooledCost({ observer, cluster, waiting, isCounted }: LockRun, for
       hasRequest: false,
       messages: 0,
       entries: 0,
-      requests: waiting.size + cluster.inside.size,
+      requests: listWaiting().length + cluster.inside.size,
     };
   }
 

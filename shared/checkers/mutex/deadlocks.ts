@@ -11,11 +11,12 @@
 import type { NodeId } from '../../core/protocol.ts';
 import { clause } from '../../core/text/clause.ts';
 import { later, sum, type TrueTime } from '../../core/time.ts';
+import type { Requested } from '../../runtime/cluster-state.ts';
 import type { EventOf } from '../../runtime/history.ts';
 import type { Violation } from '../findings.ts';
 import { waitAssumptionsOf } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
-import { exchangeTimeOf, type LockRun, type Requested } from './run.ts';
+import { exchangeTimeOf, type LockRun } from './run.ts';
 
 interface Vote {
   readonly holder: NodeId;
@@ -50,7 +51,7 @@ export interface DeadlockTracker {
 }
 
 export function trackDeadlocks(run: LockRun): DeadlockTracker {
-  const { lock, observer, cluster, waiting, purposeOf } = run;
+  const { lock, observer, cluster, waitingOf, listWaiting, purposeOf } = run;
   const dropsSuspects = lock.onCrash === 'suspect' && lock.links === 'perfect';
   const arbiters = new Map<NodeId, Arbiter>();
   /** For each node, the other arbiters to which it has sent its current request. */
@@ -103,16 +104,18 @@ export function trackDeadlocks(run: LockRun): DeadlockTracker {
   /** The node that holds the arbiter's vote for a waiting request, while `node` waits for that vote. */
   function findHolder(id: NodeId, node: NodeId): NodeId | undefined {
     const { vote, requests } = arbiterOf(id);
-    if (vote !== undefined) return vote.request === waiting.get(vote.holder) ? vote.holder : undefined;
-    return isOwnArbiter(run, id) && requests.get(node) === waiting.get(node) ? id : undefined;
+    if (vote !== undefined) return vote.request === waitingOf(vote.holder) ? vote.holder : undefined;
+    return isOwnArbiter(run, id) && requests.get(node) === waitingOf(node) ? id : undefined;
   }
 
   function findDeadlock(at: TrueTime): readonly Violation[] {
     const since = (at - run.maxMessageTime(at)) as TrueTime;
-    const overdue = [...waiting.values()].filter(({ trueUs }) => trueUs < since).map(({ node }) => node);
+    const overdue = listWaiting()
+      .filter(({ trueUs }) => trueUs < since)
+      .map(({ node }) => node);
     const listHolders = (node: NodeId): readonly NodeId[] =>
       [...(isOwnArbiter(run, node) ? [node] : []), ...(requestedFrom.get(node) ?? [])]
-        .filter((id) => arbiterOf(id).movedAt < since && arbiterOf(id).readyAt < at)
+        .filter((id) => cluster.up.has(id) && arbiterOf(id).movedAt < since && arbiterOf(id).readyAt < at)
         .flatMap((id) => findHolder(id, node) ?? [])
         .filter((holder) => holder !== node && overdue.includes(holder));
     /** Extends `path` until it returns to its first node, if possible. */
@@ -138,7 +141,6 @@ export function trackDeadlocks(run: LockRun): DeadlockTracker {
         for (const [id, arbiter] of arbiters)
           if (cluster.detectorStateOf(id).get(node) !== 'suspected') takeVoteBack(arbiter, node, at);
       },
-      'node.stopped': (_, node) => arbiters.delete(node),
       'heartbeat.trusted': ({ peer }, node, at) => noticeRestart(arbiterOf(node), peer, at),
       'heartbeat.suspected': ({ peer }, node, at) => {
         if (!dropsSuspects) return;

@@ -9,7 +9,7 @@ import type { HistoryEvent } from '../../runtime/history.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { LockRun } from './run.ts';
 
-export function checkEntries({ observer, cluster, waiting }: LockRun): InvariantChecker {
+export function checkEntries({ observer, cluster, waitingOf }: LockRun): InvariantChecker {
   const findings = observer.createFindings('mutex.entries', []);
   let count = 0;
 
@@ -36,7 +36,7 @@ export function checkEntries({ observer, cluster, waiting }: LockRun): Invariant
         count += 1;
         check(
           event,
-          waiting.get(event.node)?.request === event.request,
+          waitingOf(event.node)?.request === event.request,
           'entered the critical section without a request',
         );
       },

@@ -13,12 +13,13 @@ import type { Purpose } from '../../core/descriptor.ts';
 import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
 import { clause } from '../../core/text/clause.ts';
 import { type Duration, seconds, type TrueTime } from '../../core/time.ts';
+import type { Requested } from '../../runtime/cluster-state.ts';
 import type { EventOf } from '../../runtime/history.ts';
 import type { Findings, Violation } from '../findings.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { maxOpenEntries } from '../limits.ts';
 import { trackHandshakes } from './handshakes.ts';
-import type { LockRun, Requested } from './run.ts';
+import type { LockRun } from './run.ts';
 import type { TokenTracker } from './tokens.ts';
 
 interface EntryCost {

@@ -18,14 +18,13 @@ import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
 import { amount, clause, type Text } from '../../core/text/clause.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import { elapsed, milliseconds, minus, type TrueTime } from '../../core/time.ts';
-import type { Elected } from '../../runtime/cluster-state.ts';
+import type { Elected, Entered } from '../../runtime/cluster-state.ts';
 import { type Cause, forever, sortedPair } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { assumptionsOf, switchAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { maxLeaderships } from '../limits.ts';
 import type { Observer } from '../observer.ts';
-import type { Entered } from './run.ts';
 import { hiddenHolderCause, type TokenTracker } from './tokens.ts';
 
 interface Section {

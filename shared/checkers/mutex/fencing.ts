@@ -12,13 +12,14 @@ import { compareTokens, describeToken, type FencingToken, type NodeId } from '..
 import { clause } from '../../core/text/clause.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import type { TrueTime } from '../../core/time.ts';
+import type { Entered } from '../../runtime/cluster-state.ts';
 import type { EventOf } from '../../runtime/history.ts';
 import type { Findings, Violation } from '../findings.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { maxRefusalsWithLoss } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
-import { type Entered, isWriteOf } from './run.ts';
+import { isWriteOf } from './run.ts';
 
 interface AcceptedWrite {
   readonly generation: number;

@@ -51,7 +51,7 @@ export function createLockCheckers(
     /** Ends the checks: a node that is still waiting now waits for the next lock. */
     close(at: TrueTime): void {
       for (const checker of checkers) checker.close?.(at);
-      run.waiting.clear();
+      run.requests.clear();
     },
     /** The violations to report after this lock was replaced. */
     pastViolations: (at: TrueTime) => pastViolations(verdicts(at), lock.algorithm),

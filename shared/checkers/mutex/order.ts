@@ -11,17 +11,17 @@ import { assumptionsOf } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { LockRun } from './run.ts';
 
-export function checkRequestOrder({ lock, observer, cluster, waiting }: LockRun): InvariantChecker {
+export function checkRequestOrder({ lock, observer, cluster, waitingOf, listWaiting }: LockRun): InvariantChecker {
   const findings = observer.createFindings('mutex.order', [...assumptionsOf(lock).safety, 'no-restart']);
   let entries = 0;
   return {
     on: {
       'mutex.entered': (event) => {
         const { node } = event;
-        const own = waiting.get(node);
+        const own = waitingOf(node);
         if (own === undefined) return;
         entries += 1;
-        const earlier = [...waiting.values()].find(
+        const earlier = listWaiting().find(
           (request) =>
             request.timestamp < own.timestamp || (request.timestamp === own.timestamp && request.node < node),
         );

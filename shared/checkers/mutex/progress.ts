@@ -13,12 +13,13 @@ import type { NodeId } from '../../core/protocol.ts';
 import { amount, clause, joinClauses } from '../../core/text/clause.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import { type Duration, longest as longer, microseconds, seconds, type TrueTime } from '../../core/time.ts';
+import type { Requested } from '../../runtime/cluster-state.ts';
 import type { Violation } from '../findings.ts';
 import { assumptionsOf, waitAssumptionsOf } from '../invariant-assumptions.ts';
 import { detectionHeartbeats, messagesPerMember, waitCheckInterval } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import type { UncheckedWait } from './active-locks.ts';
-import { type LockChecker, type LockRun, maxQueueTimeOf, type Requested } from './run.ts';
+import { type LockChecker, type LockRun, maxQueueTimeOf } from './run.ts';
 import type { TokenTracker } from './tokens.ts';
 
 /** The minimum time allowed for the messages of a wait, in addition to the critical sections of the nodes ahead. */
@@ -62,7 +63,7 @@ interface ProgressChecker extends LockChecker {
 
 /** `heartbeat` is the heartbeat interval. */
 export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, heartbeat: Duration): ProgressChecker {
-  const { lock, descriptor, observer, cluster, waiting } = run;
+  const { lock, descriptor, observer, cluster, waitingOf, listWaiting } = run;
   const slack = (): Duration =>
     slackOf(observer, heartbeat, descriptor.maxWait?.(lock, cluster.members.size, cluster.down.length));
   const findings = observer.createFindings('mutex.progress', assumptionsOf(lock).liveness);
@@ -117,11 +118,7 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
     for (const violation of violationsOf(request, at)) if (findings.record(violation) === 'bug') reported.add(request);
   }
   function checkAllWaits(at: TrueTime): void {
-    for (const request of waiting.values()) checkWait(request, at);
-  }
-  function addOvertime({ node, trueUs }: { readonly node: NodeId; readonly trueUs: TrueTime }): void {
-    const since = cluster.inside.get(node)?.trueUs;
-    if (since !== undefined) overtime += Math.max(0, trueUs - since - lock.workload.longest);
+    for (const request of listWaiting()) checkWait(request, at);
   }
 
   return {
@@ -132,7 +129,10 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
         // This event may be a disturbance, which must not explain the wait before it.
         checkAllWaits((at - 1) as TrueTime);
       },
-      'node.stopped': addOvertime,
+      compareState: (_, node, at) => {
+        const ended = cluster.next.inside.has(node) ? undefined : cluster.inside.get(node);
+        if (ended !== undefined) overtime += Math.max(0, at - ended.trueUs - lock.workload.longest);
+      },
       // A new coordinator learns only the state of running nodes, so it does not wait for crashed ones.
       'election.elected': ({ node, leader }) => {
         if (leader === node) for (const id of cluster.down) unreleased.delete(id);
@@ -140,14 +140,14 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
       readsMessage: (kind) => run.purposeOf(kind) === 'release',
       // The sender may have made its next request meanwhile.
       'message.received': ({ from }) =>
-        cluster.up.has(from) && !waiting.has(from) && !cluster.inside.has(from) && unreleased.delete(from),
+        cluster.up.has(from) && !waitingOf(from) && !cluster.inside.has(from) && unreleased.delete(from),
       'mutex.requested': (_, node) => {
         overtimeAtRequest.set(node, overtime);
         unreleased.add(node);
       },
       'mutex.blocked': ({ node, on }) => blocked.set(node, on),
       'mutex.entered': (_, node, trueUs) => {
-        const request = waiting.get(node);
+        const request = waitingOf(node);
         blocked.delete(node);
         if (request === undefined) return;
         entered += 1;
@@ -155,23 +155,21 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
         checkWait(request, trueUs);
         reported.delete(request);
       },
-      'mutex.exited': (event) => {
-        addOvertime(event);
-        if (cluster.isLeader(event.node)) unreleased.delete(event.node);
-      },
+      'mutex.exited': (_, node) => cluster.isLeader(node) && unreleased.delete(node),
     },
     close: checkAllWaits,
     resume() {
       for (const id of cluster.ids) unreleased.add(id);
     },
     verdicts(at) {
-      const ongoing = [...waiting.values()].flatMap((request) => violationsOf(request, at));
-      const waits = [...waiting.keys()].flatMap((node) => {
+      const waiting = listWaiting();
+      const ongoing = waiting.flatMap((request) => violationsOf(request, at));
+      const waits = waiting.flatMap(({ node }) => {
         const on = blocked.get(node) ?? [];
         return on.length === 0 ? [] : [clause`${cluster.name(node)} is waiting for ${cluster.formatNames(on)}`];
       });
-      const oldest = Math.min(...[...waiting.values()].map(({ trueUs }) => trueUs));
-      const waitingNodes = waiting.size === 0 ? 'no node is' : pluralise(waiting.size, 'node is', 'nodes are');
+      const oldest = Math.min(...waiting.map(({ trueUs }) => trueUs));
+      const waitingNodes = waiting.length === 0 ? 'no node is' : pluralise(waiting.length, 'node is', 'nodes are');
       const waitingNote = clause`${waitingNodes} still waiting${at - oldest > longest ? clause`, for up to ${amount(at - oldest)}` : ''}`;
       const granted = clause`${pluralise(entered, 'request was', 'requests were')} granted, and the longest completed wait was ${amount(longest)}`;
       const summary = findings.count + ongoing.length === 0 ? clause`no starvation: ${granted}` : granted;

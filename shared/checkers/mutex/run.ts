@@ -1,20 +1,17 @@
 /**
- * The state shared by the checkers of one lock: the waiting nodes, the lock's descriptor and the cluster. This state is
- * updated after the checkers have handled an event, so the checkers see the state just before the event.
+ * What the checkers of one lock share: its descriptor, the cluster, and which of the waiting requests belong to it.
  */
 
 import type { MutexConfig } from '../../algorithms/locks/config.ts';
 import { locks } from '../../algorithms/locks/index.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, longest, microseconds, seconds, type TrueTime } from '../../core/time.ts';
+import type { Entered, Requested } from '../../runtime/cluster-state.ts';
 import type { EventOf } from '../../runtime/history.ts';
 import { needsLeader } from '../invariant-assumptions.ts';
 import type { EventHandlers, InvariantChecker } from '../invariant-checker.ts';
 import { maxRounds } from '../limits.ts';
 import type { Observer } from '../observer.ts';
-
-export type Requested = EventOf<'mutex.requested'>;
-export type Entered = EventOf<'mutex.entered'>;
 
 /** A key for the critical section that an entry or a ledger write belongs to. */
 export const sectionKey = (event: Entered | EventOf<'mutex.written' | 'ledger.accepted' | 'ledger.refused'>): string =>
@@ -50,23 +47,24 @@ export type LockRun = ReturnType<typeof createLockRun>;
  */
 export function createLockRun(lock: MutexConfig, observer: Observer, isRunBy: (node: NodeId) => boolean) {
   const { cluster, faults } = observer;
-  const waiting = new Map<NodeId, Requested>();
+  /** Each node's latest request under this lock. */
+  const requests = new Map<NodeId, Requested>();
   const descriptor = locks[lock.algorithm];
   const purposes = new Map(Object.entries(descriptor.purposes));
-  const on: EventHandlers = {
-    'node.started': ({ node }) => waiting.delete(node),
-    'node.stopped': ({ node }) => waiting.delete(node),
-    // A node that is waiting during a switch repeats its request under the new lock.
-    'node.switched': ({ node, generation }) => generation !== lock.generation && waiting.delete(node),
-    'mutex.requested': (event, node) => waiting.set(node, event),
-    'mutex.entered': (_, node) => waiting.delete(node),
-  };
+  const on: EventHandlers = { 'mutex.requested': (event, node) => requests.set(node, event) };
   return {
     lock,
     descriptor,
     observer,
     cluster,
-    waiting,
+    requests,
+    /** The request with which the node waits for this lock. */
+    waitingOf(node: NodeId): Requested | undefined {
+      const request = cluster.state.waiting.get(node);
+      return request === requests.get(node) ? request : undefined;
+    },
+    listWaiting: (): readonly Requested[] =>
+      [...cluster.state.waiting.values()].filter((request) => request === requests.get(request.node)),
     on,
     calmLevel: needsLeader(lock) ? ('led' as const) : ('trusted' as const),
     /** Whether all members are up, trust each other and run this lock, so that a broadcast reaches all of them. */

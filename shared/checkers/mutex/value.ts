@@ -36,7 +36,6 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
    * reporting them.
    */
   let possiblyWritten = new Set<NodeId>();
-  let ledger: NodeId | undefined;
   let last: EventOf<'ledger.accepted'> | undefined;
   let value = 0;
   let closed = 0;
@@ -79,11 +78,8 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
 
   return {
     on: {
-      'node.started': ({ node, role }) => {
-        if (role === 'ledger') ledger = node;
-      },
-      'node.stopped': ({ node }) => {
-        if (node === ledger) possiblyWritten = new Set(cluster.inside.keys());
+      compareState: (_, node) => {
+        if (node === cluster.ledger && !cluster.next.up.has(node)) possiblyWritten = new Set(cluster.inside.keys());
       },
       'mutex.entered': ({ node }) => possiblyWritten.delete(node),
       // A crash must not lose an acknowledged write. The ledger may not have reported its last writes, so the value may
@@ -101,6 +97,7 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
       'ledger.accepted': (event) => event.part === 'close' && handleClose(event),
       'mutex.written': (event) => {
         const { node } = event;
+        const { ledger } = cluster;
         acknowledged += 1;
         recordUnreported(event.trueUs);
         // If the section began before the start of this history, the ledger's event may also be from before that start.

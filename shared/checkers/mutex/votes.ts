@@ -75,7 +75,6 @@ export function checkVotes(run: LockRun, { findDeadlock }: DeadlockTracker): Loc
   return {
     on: {
       'node.started': ({ node }) => granted.delete(node),
-      'node.stopped': ({ node }) => granted.delete(node),
       readsMessage: (kind) => purposeOf(kind) !== undefined,
       'message.sent': (event) => purposeOf(event.message.kind) === 'grant' && handleGrant(event),
       'message.received': handleReceived,
