@@ -100,8 +100,6 @@ export class Faults {
   #recorded: readonly Fault[] = [];
   /** The nodes that have started and have not yet reported the drift of their clock. */
   readonly #starting = new Set<NodeId>();
-  /** Since when each node is down. */
-  readonly #downSince = new Map<NodeId, TrueTime>();
   #hasElect = false;
   /** The conflicts, and the state for which they were found. */
   #conflicts:
@@ -149,13 +147,13 @@ export class Faults {
       // only inferred.
       if (event.seq !== 0) end(this.#recorded, `links of ${node}`, at);
       this.#starting.add(node);
-      this.presumedCrashes.noteStart(event);
+      const stop = this.#cluster.state.processes.get(node)?.stop;
+      this.presumedCrashes.noteStart(event, stop);
       this.#recorded = this.#recorded.map((one) => ('node' in one ? this.presumedCrashes.correct(one) : one));
       if (this.#cluster.newest[node] === undefined) return;
       // A restart has a new incarnation. The runs of an experiment that share a checker each start the same one.
       if (event.seq !== 0 && this.#cluster.up.get(node) === event.incarnation) return;
-      const stoppedAt = this.#downSince.get(node) ?? at;
-      this.#downSince.delete(node);
+      const stoppedAt = stop?.trueUs ?? at;
       const downtime = at > stoppedAt ? clause` after it was down for ${amount(at - stoppedAt)}` : '';
       const description =
         event.seq === 0 ? describeInferredStart(event) : clause`${nodeName(event.name)} restarted${downtime}`;
@@ -163,8 +161,6 @@ export class Faults {
     },
     'node.stopped': (event, node, at) => {
       end(this.#recorded, `timers of ${node}`, at);
-      this.#downSince.set(node, at);
-      this.presumedCrashes.noteStop(event);
       this.#recordOnNode(event, 'stable-membership', clause`${this.#cluster.name(node)} ${event.how}`);
     },
     'node.switched': (event, node) =>

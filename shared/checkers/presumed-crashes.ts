@@ -3,7 +3,6 @@
  * again, the console was wrong. The records of that crash stay, because the checkers have missed a part of the run, but
  * they then say only that, and any other cause is better.
  */
-import type { NodeId } from '../core/protocol.ts';
 import { clause, nodeName, type Text } from '../core/text/clause.ts';
 import type { EventOf, HistoryEvent } from '../runtime/history.ts';
 import type { BrokenAssumption } from './broken-assumptions.ts';
@@ -12,16 +11,11 @@ export const describeInferredStart = ({ name }: EventOf<'node.started'>): Text =
   clause`the console lost track of ${nodeName(name)} for a while`;
 
 export class PresumedCrashes {
-  readonly #lastStops = new Map<NodeId, HistoryEvent>();
   /** For a stop and a start that did not happen: that start. */
   readonly #returns = new WeakMap<HistoryEvent, EventOf<'node.started'>>();
 
-  noteStop(stop: EventOf<'node.stopped'>): void {
-    this.#lastStops.set(stop.node, stop);
-  }
-
-  noteStart(start: EventOf<'node.started'>): void {
-    const stop = this.#lastStops.get(start.node);
+  /** `stop` is that of the node's last process. */
+  noteStart(start: EventOf<'node.started'>, stop: HistoryEvent | undefined): void {
     if (start.seq === 0 && stop?.seq === 0 && stop.incarnation === start.incarnation)
       this.#returns.set(stop, start).set(start, start);
   }
