@@ -73,7 +73,9 @@ export class RunChecker {
     this.mutex =
       mutex === undefined ? undefined : new MutexChecker(mutex ?? undefined, detector.every, dispatcher, lockDefaults);
     this.observers = [this.clocks, this.elections, this.mutex].flatMap((checker) => checker?.observer ?? []);
-    this.silences = isFromConsole ? new Silences(this.observers, (node) => this.clocks?.bound.forget(node)) : undefined;
+    this.silences = isFromConsole
+      ? new Silences(this.cluster, this.observers, (node) => this.clocks?.bound.forget(node))
+      : undefined;
     const observer = (this.elections ?? this.clocks)?.observer;
     const hasHeartbeats = detector.every < fixedLeaderConfig.detector.every;
     this.#switches = observer && switchAgreement(observer, hasHeartbeats ? detector.every : none);

@@ -4,8 +4,10 @@ import { isSilent, type NodeState } from '../core/node-state.ts';
 import type { NodeId } from '../core/protocol.ts';
 import { clause } from '../core/text/clause.ts';
 import type { TrueTime } from '../core/time.ts';
+import { type ClusterState, nextClusterState, stateOf } from '../runtime/cluster-state.ts';
 import type { EventOf, HistoryEvent } from '../runtime/history.ts';
 import { forever } from './broken-assumptions.ts';
+import type { Cluster } from './cluster.ts';
 import { isDeferrable } from './deferrable.ts';
 import type { Observer } from './observer.ts';
 
@@ -19,53 +21,56 @@ export interface MaybeLate {
 }
 
 export class Silences {
+  readonly #cluster: Cluster;
   readonly #observers: readonly Observer[];
   readonly #forgetClock: (node: NodeId) => void;
-  /** For each node that is not running: its state, and the time of its last sign of life. */
-  readonly #absent = new Map<NodeId, { readonly state: NodeState; lastUs: TrueTime }>();
-  /** No other node depends on a device, so its silence explains nothing. */
-  readonly #devices = new Set<NodeId>();
+  /** The time of each node's last event, or of a later note on it. */
+  readonly #lastUs = new Map<NodeId, TrueTime>();
 
-  constructor(observers: readonly Observer[], forgetClock: (node: NodeId) => void) {
+  constructor(cluster: Cluster, observers: readonly Observer[], forgetClock: (node: NodeId) => void) {
+    this.#cluster = cluster;
     this.#observers = observers;
     this.#forgetClock = forgetClock;
   }
 
   /** A silent node keeps its leadership and its critical section, but its clock is unknown. */
   setState(node: NodeId, state: NodeState, since: TrueTime): void {
-    if (isSilent(this.#absent.get(node)?.state))
-      for (const { brokenAssumptions } of this.#observers) brokenAssumptions.end('no-long-pause', [node], since);
-    this.#absent.delete(node);
-    if (isSilent(state)) this.#forgetClock(node);
-    if (state === 'running' || this.#devices.has(node)) return;
-    this.#absent.set(node, { state, lastUs: since });
+    const cluster = this.#cluster;
+    const incarnation = cluster.up.get(node);
+    // For the checkers, only a stop ends a process.
+    if (incarnation === undefined || state === 'down') return;
+    this.#endSilence(node, since);
+    cluster.take({ kind: isSilent(state) ? 'node.silent' : 'node.heard', node, incarnation, trueUs: since, state });
     if (!isSilent(state)) return;
-    for (const observer of this.#observers)
-      observer.recordExternal(
-        'no-long-pause',
-        [node],
-        clause`${observer.cluster.name(node)} was ${state}, and did not react to any message`,
-        since,
-        forever,
-      );
+    this.#lastUs.set(node, since);
+    this.#forgetClock(node);
+    if (isDevice(cluster.state, node)) return;
+    const why = clause`${cluster.name(node)} was ${state}, and did not react to any message`;
+    for (const observer of this.#observers) observer.recordExternal('no-long-pause', [node], why, since, forever);
   }
 
+  /** Takes each event before the checkers do. */
   observe(event: HistoryEvent): void {
     const { node, trueUs } = event;
-    const absence = this.#absent.get(node);
-    if (absence !== undefined) absence.lastUs = trueUs;
-    if (event.kind === 'node.started') {
-      if (event.role === 'device') this.#devices.add(node);
-      this.setState(node, 'running', trueUs);
-    } else if (event.kind === 'node.stopped') this.setState(node, 'down', trueUs);
-    else if (event.kind === 'message.received') this.#checkSender(event);
+    const { state } = this.#cluster;
+    this.#lastUs.set(node, trueUs);
+    if (event.kind === 'message.received') this.#checkSender(event);
+    else if (isSilent(stateOf(state, node)) && !isSilent(stateOf(nextClusterState(state, event), node)))
+      this.#endSilence(node, trueUs);
+  }
+
+  #endSilence(node: NodeId, at: TrueTime): void {
+    const { state } = this.#cluster;
+    if (!isSilent(stateOf(state, node)) || isDevice(state, node)) return;
+    for (const { brokenAssumptions } of this.#observers) brokenAssumptions.end('no-long-pause', [node], at);
   }
 
   /** A message from a node that counts as down or silent shows that events of that node are missing. */
   #checkSender(event: EventOf<'message.received'> & MaybeLate): void {
     const { from, trueUs, delayUs, happenedUs = trueUs } = event;
-    const lastUs = this.#absent.get(from)?.lastUs;
-    if (lastUs === undefined) return;
+    const { state } = this.#cluster;
+    const lastUs = this.#lastUs.get(from);
+    if (lastUs === undefined || stateOf(state, from) === 'running' || isDevice(state, from)) return;
     if (happenedUs - Math.max(0, delayUs) <= lastUs + (isDeferrable(event, undefined) ? maxDeferralUs : 0)) return;
     for (const observer of this.#observers) {
       const why = clause`${observer.cluster.name(from)} sent messages that it did not report to the console`;
@@ -73,3 +78,6 @@ export class Silences {
     }
   }
 }
+
+/** No other node depends on a device, so its silence explains nothing. */
+const isDevice = ({ processes }: ClusterState, node: NodeId): boolean => processes.get(node)?.start?.role === 'device';
