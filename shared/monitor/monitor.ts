@@ -370,7 +370,7 @@ export class Monitor {
     return findWaits(lockFacts, {
       atUs,
       algorithm,
-      linkFaults: [...lockFacts.linkFaults.at(atUs), ...injected],
+      linkFaults: [...lockFacts.linkFaultsAt(atUs), ...injected],
       stateOf: (id) => find(id)?.state ?? 'down',
       nameOf: (id) => find(id)?.name ?? `${id}`,
     });

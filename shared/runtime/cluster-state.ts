@@ -107,6 +107,14 @@ export const clusterStateOf = (entries: readonly HistoryEntry[]): ClusterState =
 export const stateOf = ({ processes }: ClusterState, node: NodeId): NodeState =>
   processes.get(node)?.state ?? 'starting';
 
+/** What a node is doing, or was doing when it went down. */
+export const activitiesOf = ({ processes, follows, waiting, inside }: ClusterState, node: NodeId): Activities =>
+  processes.get(node)?.interrupted ?? {
+    follows: follows.get(node),
+    waiting: waiting.get(node),
+    inside: inside.get(node),
+  };
+
 /** The nodes that consider themselves leader. */
 export const leadersOf = ({ follows }: ClusterState): readonly NodeId[] =>
   [...follows.values()].filter(({ node, leader }) => leader === node).map(({ node }) => node);
@@ -196,8 +204,7 @@ function startProcess(state: ClusterState, { node, incarnation, trueUs }: Header
 
 function endProcess(state: ClusterState, { node, trueUs }: Header): ClusterState {
   if (!state.up.has(node)) return state;
-  const { follows, waiting, inside } = state;
-  const interrupted = { follows: follows.get(node), waiting: waiting.get(node), inside: inside.get(node) };
+  const interrupted = activitiesOf(state, node);
   return {
     ...updateProcess(setActivities(state, node, undefined), node, { state: 'down', sinceUs: trueUs, interrupted }),
     up: withEntry(state.up, node, undefined),

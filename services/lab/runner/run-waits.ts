@@ -30,7 +30,7 @@ export function findLastWaits(run: RunStart, journal: RunJournal): Waits | undef
       : [],
   );
   const atUs = endOf(run);
-  const linkFaults = [...facts.linkFaults.at(atUs), ...planned];
+  const linkFaults = [...facts.linkFaultsAt(atUs), ...planned];
   return findWaits(facts, { atUs, algorithm, linkFaults, stateOf, nameOf: castOf(scenario.nodes).nameOf });
 }
 

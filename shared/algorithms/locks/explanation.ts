@@ -19,11 +19,11 @@ export interface Explanation {
 /** What the present process of a member has recorded. A member that is down keeps its last record. */
 export interface MemberRecord {
   readonly id: NodeId;
-  phase: 'idle' | 'wanted' | 'held';
+  readonly phase: 'idle' | 'wanted' | 'held';
   /** The Lamport time of its last request. */
   timestamp: number;
-  leader: NodeId | undefined;
-  readonly suspects: Set<NodeId>;
+  readonly leader: NodeId | undefined;
+  readonly suspects: ReadonlySet<NodeId>;
   /** For each peer that it has asked in this wait, whether the answer has arrived. */
   readonly answers: Map<NodeId, boolean>;
   /** The peers that have started after it, until it has heard from the new process and has then asked it. */

@@ -141,7 +141,7 @@ export class CrashCutter implements Cutter {
     const { node, algorithm } = crash.head;
     const nameOf = (id: number): string => this.#past.nodes.find((one) => one.id === id)?.name ?? `${id}`;
     const stateOf = (id: number) => this.#past.bars.stateOf(id);
-    const linkFaults = this.#past.lock.linkFaults.at(atUs);
+    const linkFaults = this.#past.lock.linkFaultsAt(atUs);
     const { waits, obstacle } = findWaits(this.#past.lock, { atUs, algorithm, linkFaults, stateOf, nameOf });
     // Of a user's program, it is only known that nobody enters.
     const isStuck = obstacle !== null && locks[algorithm].explanation === undefined;

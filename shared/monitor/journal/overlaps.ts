@@ -47,6 +47,6 @@ export class OverlapCutter implements Cutter {
   }
 
   #isPartitioned(atUs: number): boolean {
-    return this.#past.lock.linkFaults.at(atUs).includes('partition');
+    return this.#past.lock.linkFaultsAt(atUs).includes('partition');
   }
 }

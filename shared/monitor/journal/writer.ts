@@ -11,7 +11,7 @@ import { isLinkCommandName } from '../../runtime/faults/types.ts';
 import { type HistoryEvent, isNote } from '../../runtime/history.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import { type ConsoleEvent, toRecord } from '../frames/records.ts';
-import { isAboutLock, type LockFacts, type LockSettings } from '../lock/facts.ts';
+import type { LockFacts, LockSettings } from '../lock/facts.ts';
 import { ChangeCutter } from './changes.ts';
 import { CloseUpCutter } from './close-ups.ts';
 import { ConvergenceCutter } from './convergences.ts';
@@ -90,8 +90,7 @@ export class JournalWriter {
     this.#past.add(event);
     if (event.trueUs >= this.#past.sinceUs) for (const cutter of this.#cutters) cutter.observe?.(event);
     else this.#convergences.observe(event);
-    if (notedState(event) === 'down') this.lockFacts.recordStop(event.node);
-    else if (isAboutLock(event)) this.lockFacts.addEvent(event);
+    this.lockFacts.addEvent(event);
   }
 
   /** Call this at least once a second of the history. `elections` are the recent ones of a checker that has its events. */

@@ -1,6 +1,6 @@
 /**
- * What a history says about the lock: each member's phase and leader, the answers that it has received, the grant that
- * it has given, and where the token is. It knows only the purposes of a lock's messages, so it works for every lock.
+ * What a history says about the lock beyond the cluster's state: the answers that each member has received, the grant
+ * that it has given, and where the token is. It knows only the purposes of a lock's messages, so it works for every lock.
  * The events must come in order of true time.
  */
 import type { ElectionConfig } from '../../algorithms/elections/config.ts';
@@ -10,28 +10,86 @@ import { lockNames, locks } from '../../algorithms/locks/index.ts';
 import { type TokenMessage, TokenTrail } from '../../algorithms/locks/token/token-trail.ts';
 import type { Purpose } from '../../core/descriptor.ts';
 import { type FencingToken, formatTerm, type NodeId } from '../../core/protocol.ts';
-import { ActiveLinkFaults, type ConfiguredLinks } from '../../runtime/faults/active-link-faults.ts';
+import { activitiesOf, initialClusterState, nextClusterState, type Process } from '../../runtime/cluster-state.ts';
+import { type ConfiguredLinks, listConfiguredFaults } from '../../runtime/faults/active-link-faults.ts';
+import type { LinkCommandName } from '../../runtime/faults/types.ts';
 import { type EventOf, type HistoryEvent, isMutexEvent } from '../../runtime/history.ts';
+import { leaderIn } from '../../simulation/replay/inferred-events.ts';
 
-export interface MemberFacts extends MemberRecord {
-  isDown: boolean;
+/** What one process of a member has recorded. */
+export class MemberFacts implements MemberRecord {
+  readonly id: NodeId;
   readonly startedUs: number;
-  /** `undefined` if the history has neither its start nor a switch. */
-  algorithm: MutexAlgorithm | null | undefined;
-  generation: number | undefined;
   /** False between a switch of the lock and its opening. */
-  isOpen: boolean;
-  requestedUs: number;
+  isOpen = true;
+  requestedUs = 0;
+  timestamp = 0;
   /** The entries of all its processes, and the token of the last. */
   entries: number;
-  fencingToken?: FencingToken | null;
-  incarnation?: number;
+  fencingToken: FencingToken | null = null;
   /** The last term that it accepted, and since when its lock has run in that term. */
   term: string | undefined;
-  termSinceUs: number;
+  termSinceUs = 0;
   grant: (GrantRecord & { readonly atUs: number }) | undefined;
+  blockedOn: readonly NodeId[] = [];
+  readonly answers: MemberRecord['answers'] = new Map();
+  readonly requests: MemberRecord['requests'] = new Map();
+  readonly restartedPeers: MemberRecord['restartedPeers'] = new Map();
   /** The Lamport time of its last message to each peer, until the peer receives that or suspects the sender. */
-  readonly inTransit: Map<NodeId, number>;
+  readonly inTransit = new Map<NodeId, number>();
+  readonly #lock: LockFacts;
+
+  constructor(lock: LockFacts, id: NodeId, startedUs = 0, entries = 0) {
+    this.#lock = lock;
+    this.id = id;
+    this.startedUs = startedUs;
+    this.entries = entries;
+  }
+
+  get process(): Process | undefined {
+    return this.#lock.state.processes.get(this.id);
+  }
+  get isDown(): boolean {
+    return this.process?.state === 'down';
+  }
+  get phase(): MemberRecord['phase'] {
+    const { inside, waiting } = activitiesOf(this.#lock.state, this.id);
+    if (waiting !== undefined) return 'wanted';
+    return inside === undefined ? 'idle' : 'held';
+  }
+  get leader(): NodeId | undefined {
+    return activitiesOf(this.#lock.state, this.id).follows?.leader;
+  }
+  get suspects(): ReadonlySet<NodeId> {
+    return new Set(
+      [...(this.process?.detector ?? [])].flatMap(([peer, status]) => (status === 'suspected' ? peer : [])),
+    );
+  }
+  /** `undefined` if the history has neither its start nor a switch. */
+  get algorithm(): MutexAlgorithm | null | undefined {
+    const { switched, start } = this.process ?? {};
+    return switched === undefined ? start && this.#lock.config.algorithm : switched.mutex;
+  }
+  get generation(): number | undefined {
+    const { switched, start } = this.process ?? {};
+    return switched?.generation ?? (start && 0);
+  }
+
+  /** A new lock starts without the requests and grants of the last one. */
+  beginLock(isOpen: boolean): void {
+    this.isOpen = isOpen;
+    this.answers.clear();
+    this.requests.clear();
+    this.blockedOn = [];
+    this.grant = undefined;
+  }
+
+  acceptTerm(term: string, atUs: number): void {
+    if (term === this.term) return;
+    if ((this.grant?.atUs ?? atUs) < atUs) this.grant?.since.add('term');
+    this.term = term;
+    this.termSinceUs = atUs;
+  }
 }
 
 export interface LockSettings {
@@ -49,7 +107,6 @@ export const isGrant = (purpose: Purpose | undefined): boolean => purpose === 'g
 
 const otherKinds: ReadonlySet<string> = new Set<HistoryEvent['kind']>([
   'node.started',
-  'node.stopped',
   'node.switched',
   'node.opened',
   'election.elected',
@@ -76,52 +133,48 @@ export const isAboutLock = (event: HistoryEvent): boolean =>
 
 export class LockFacts {
   readonly config: MutexConfig;
-  readonly linkFaults: ActiveLinkFaults;
   readonly tokens = new TokenTrail();
+  state = initialClusterState;
   /** `undefined` if the cluster has a fixed leader. */
   election: ElectionConfig | undefined;
   /** When a member last entered, left or started, or a new lock or term began. */
   progressUs = 0;
   readonly #members: Map<NodeId, MemberFacts>;
+  readonly #configuredFaults: readonly LinkCommandName[];
   /** When a token last arrived. */
   #arrivalUs: number | undefined;
 
-  constructor(members: readonly NodeId[], { mutex, election, faults }: LockSettings) {
+  constructor(members: readonly NodeId[], { mutex, election, faults = { loss: 0 } }: LockSettings) {
     this.config = mutex;
     this.election = election;
-    this.linkFaults = new ActiveLinkFaults(faults);
-    this.#members = new Map(members.toSorted((a, b) => a - b).map((id) => [id, { ...createFacts(id, 0), entries: 0 }]));
+    this.#configuredFaults = listConfiguredFaults(faults).map(({ verb }) => verb);
+    this.#members = new Map(members.toSorted((a, b) => a - b).map((id) => [id, new MemberFacts(this, id)]));
   }
 
   /** In order of their ids. */
-  get members(): ReadonlyMap<NodeId, Readonly<MemberFacts>> {
+  get members(): ReadonlyMap<NodeId, MemberFacts> {
     return this.#members;
   }
 
-  /** A killed process cannot record its own stop. */
-  recordStop(node: NodeId): void {
-    const member = this.#members.get(node);
-    if (member !== undefined) member.isDown = true;
-    this.linkFaults.addStop(node);
+  /** The kinds of fault that are active on the links of the members. */
+  linkFaultsAt(atUs: number): readonly LinkCommandName[] {
+    const active = this.state.linkFaults.filter(({ from, untilUs }) => untilUs > atUs && this.#members.has(from));
+    return [...this.#configuredFaults, ...active.map(({ record }) => record.verb)];
   }
 
+  /** Takes every entry of the history, also the console's notes. */
   addEvent(event: HistoryEvent): void {
     const member = this.#members.get(event.node);
-    if (member === undefined) return;
+    if (member !== undefined && isAboutLock(event)) this.#addOwn(member, event);
+    this.state = nextClusterState(this.state, event);
+  }
+
+  #addOwn(member: MemberFacts, event: HistoryEvent): void {
     const { node, trueUs } = event;
-    // The console may have missed the start of this process.
-    if (member.incarnation !== event.incarnation)
-      Object.assign(member, { phase: 'idle', incarnation: event.incarnation });
-    member.isDown = false;
     if (progressKinds.has(event.kind)) this.progressUs = trueUs;
     switch (event.kind) {
       case 'node.started':
-        this.#members.set(node, {
-          ...member,
-          ...createFacts(node, trueUs),
-          algorithm: this.config.algorithm,
-          generation: 0,
-        });
+        this.#members.set(node, new MemberFacts(this, node, trueUs, member.entries));
         for (const { grant, restartedPeers, inTransit } of this.#members.values()) {
           inTransit.delete(node);
           if (grant?.to === node) grant.since.add('restart');
@@ -129,34 +182,20 @@ export class LockFacts {
         }
         this.tokens.restart(node);
         break;
-      case 'node.stopped':
-        this.recordStop(node);
-        break;
-      case 'link.shaped':
-        this.linkFaults.addRecord(event);
-        break;
       case 'node.switched':
         this.#switch(member, event);
         break;
       case 'node.opened':
-        Object.assign(member, createLockFacts(), { isOpen: true, termSinceUs: trueUs });
+        member.beginLock(true);
+        member.termSinceUs = trueUs;
         break;
       case 'election.elected':
-        follow(member, event.leader, formatTerm(event.term), trueUs);
+        member.acceptTerm(formatTerm(event.term), trueUs);
         break;
-      case 'election.stepped-down':
-        member.leader = undefined;
-        break;
-      // A history that begins late has no election, and a fixed leader is never elected.
       case 'clock.line':
-        if (member.term === undefined && event.leader !== null && event.term !== null)
-          follow(member, event.leader, event.term, member.startedUs);
-        break;
-      case 'heartbeat.trusted':
-        member.suspects.delete(event.peer);
+        if (member.term === undefined) this.#takeLeaderFrom(member, event);
         break;
       case 'heartbeat.suspected':
-        member.suspects.add(event.peer);
         if (member.grant?.to === event.peer) member.grant.since.add('suspicion');
         this.#members.get(event.peer)?.inTransit.delete(node);
         break;
@@ -172,20 +211,24 @@ export class LockFacts {
     }
   }
 
+  /** A history that begins late has no election, and a fixed leader is never elected. */
+  #takeLeaderFrom(member: MemberFacts, segment: EventOf<'clock.line'>): void {
+    for (const elected of leaderIn(segment)) {
+      this.state = nextClusterState(this.state, { ...segment, ...elected } as HistoryEvent);
+      member.acceptTerm(String(segment.term), member.startedUs);
+    }
+  }
+
   #addLockEvent(member: MemberFacts, event: HistoryEvent): void {
     const { node, trueUs } = event;
     switch (event.kind) {
       case 'mutex.requested':
-        Object.assign(member, { phase: 'wanted', requestedUs: trueUs, timestamp: event.timestamp, blockedOn: [] });
+        Object.assign(member, { requestedUs: trueUs, timestamp: event.timestamp, blockedOn: [] });
         member.answers.clear();
         break;
       case 'mutex.entered':
-        member.phase = 'held';
         member.entries += 1;
         member.fencingToken = event.token;
-        break;
-      case 'mutex.exited':
-        member.phase = 'idle';
         break;
       case 'mutex.blocked':
         member.blockedOn = event.on;
@@ -204,16 +247,16 @@ export class LockFacts {
     }
   }
 
-  #switch(member: MemberFacts, { generation, number, mutex, mode }: EventOf<'node.switched'>): void {
+  #switch(member: MemberFacts, { generation, number, mode }: EventOf<'node.switched'>): void {
     const isNewLock = member.generation === undefined ? generation === number : generation !== member.generation;
-    Object.assign(member, { algorithm: mutex, generation }, isNewLock && { ...createLockFacts(), isOpen: false });
+    if (isNewLock) member.beginLock(false);
     this.tokens.raiseGeneration(generation);
     this.election &&= { ...this.election, mode };
   }
 
   #addSent(member: MemberFacts, { node, to, message, trueUs, lamport }: EventOf<'message.sent'>): void {
     const purpose = purposeOf(message.kind);
-    if (!this.#members.get(to)?.suspects.has(node)) member.inTransit.set(to, lamport);
+    if (this.state.processes.get(to)?.detector.get(node) !== 'suspected') member.inTransit.set(to, lamport);
     if (purpose === 'request' && member.restartedPeers.get(to) === 'heard') member.restartedPeers.delete(to);
     if (isGrant(purpose)) member.grant = { to, atUs: trueUs, since: new Set() };
     // A waiting member that gives a grant back needs it again.
@@ -242,39 +285,4 @@ export class LockFacts {
       if (isNews) this.#arrivalUs = trueUs;
     }
   }
-}
-
-/** A new lock starts without the requests and grants of the last one. */
-const createLockFacts = (): Pick<MemberFacts, 'phase' | 'answers' | 'requests' | 'blockedOn' | 'grant'> => ({
-  phase: 'idle',
-  answers: new Map(),
-  requests: new Map(),
-  blockedOn: [],
-  grant: undefined,
-});
-
-const createFacts = (id: NodeId, startedUs: number): Omit<MemberFacts, 'entries'> => ({
-  ...createLockFacts(),
-  id,
-  isDown: false,
-  startedUs,
-  algorithm: undefined,
-  generation: undefined,
-  isOpen: true,
-  requestedUs: 0,
-  timestamp: 0,
-  leader: undefined,
-  term: undefined,
-  termSinceUs: 0,
-  suspects: new Set(),
-  restartedPeers: new Map(),
-  inTransit: new Map(),
-});
-
-function follow(member: MemberFacts, leader: NodeId, term: string, atUs: number): void {
-  member.leader = leader;
-  if (term === member.term) return;
-  if ((member.grant?.atUs ?? atUs) < atUs) member.grant?.since.add('term');
-  member.term = term;
-  member.termSinceUs = atUs;
 }

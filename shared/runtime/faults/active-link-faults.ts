@@ -6,7 +6,7 @@ import type { NodeId } from '../../core/protocol.ts';
 import type { EventOf } from '../history.ts';
 import { type LinkFaultRecord, linkFaultOfRecord } from './link-event.ts';
 import { isLasting } from './overlap.ts';
-import type { LinkCommandName, LinkFault } from './types.ts';
+import type { LinkFault } from './types.ts';
 
 export interface ConfiguredLinks {
   readonly loss: number;
@@ -49,25 +49,3 @@ export const releaseLinkFaults = (faults: readonly RecordedLinkFault[], node: No
   faults.some((fault) => fault.node === node)
     ? faults.map((fault) => (fault.node === node ? { ...fault, node: undefined } : fault))
     : faults;
-
-export class ActiveLinkFaults {
-  readonly #configured: readonly LinkCommandName[];
-  #entries: readonly RecordedLinkFault[] = [];
-
-  constructor(configured: ConfiguredLinks = { loss: 0 }) {
-    this.#configured = listConfiguredFaults(configured).map(({ verb }) => verb);
-  }
-
-  addRecord(record: EventOf<'link.shaped'>): void {
-    this.#entries = addLinkFault(this.#entries, record);
-  }
-
-  addStop(node: NodeId): void {
-    this.#entries = releaseLinkFaults(this.#entries, node);
-  }
-
-  at(atUs: number): readonly LinkCommandName[] {
-    const active = this.#entries.filter(({ untilUs }) => untilUs > atUs);
-    return [...this.#configured, ...active.map(({ record }) => record.verb)];
-  }
-}
