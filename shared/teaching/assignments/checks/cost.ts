@@ -7,7 +7,7 @@ import { listUsualCauses } from '../hint.ts';
 import type { MessageLimit } from '../types.ts';
 import { type Check, type Observed, type Send, sendsOf } from './check.ts';
 import { requestsOf } from './mutex.ts';
-import { endOf } from './periods.ts';
+import { endOf, runningAt } from './periods.ts';
 
 /** For a message, the time from which messages count together with it, and how many times the limit is then allowed. */
 type Budget = (send: Send) => readonly [since: number, multiple: number];
@@ -26,11 +26,7 @@ function budgetOf({ run }: Observed, { per, after }: MessageLimit): Budget {
 
 /** Without the messages to a node that is down. */
 function countedSendsOf({ run, steps }: Observed, after: number): readonly Send[] {
-  const changes = run.history.filter(({ kind }) => kind === 'node.started' || kind === 'node.stopped');
-  return sendsOf(steps).filter(
-    ({ at, to }) =>
-      at >= after && changes.findLast(({ node, trueUs }) => node === to && trueUs <= at)?.kind === 'node.started',
-  );
+  return sendsOf(steps).filter(({ at, to }) => at >= after && runningAt(run, at).has(to));
 }
 
 const scopes = { run: '', election: ' in one election', request: ' for each request', second: ' in one second' };

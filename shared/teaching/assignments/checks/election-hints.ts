@@ -8,7 +8,7 @@ import { cite, listPhrases, type Phrase, phrase } from '../phrase.ts';
 import { nameOf } from '../text.ts';
 import { type CausalStep, senderOf, traceBack } from './causality.ts';
 import { type Hint, type Observed, sendsOf } from './check.ts';
-import type { QuietPeriod } from './periods.ts';
+import { processesAt, type QuietPeriod } from './periods.ts';
 import { describeLastArrival, describeOccasion, isIdle, quoteType } from './step-wording.ts';
 import { outranks, rankWordsOf, strongestOf } from './winner.ts';
 
@@ -201,9 +201,7 @@ function explainWaitForCrashed(situation: Situation, node: number): Hint | undef
   const sender = last && senderOf(last);
   if (last === undefined || sender === undefined || period.running.has(sender)) return undefined;
   // A message from before the crash of the node's leader belongs to an earlier election.
-  const crash = observed.run.history.findLast(
-    ({ kind, node: id, trueUs }) => kind === 'node.stopped' && id === leaderOf(node) && trueUs <= period.from,
-  );
+  const crash = processesAt(observed.run, period.from).get(leaderOf(node) ?? 0)?.stop;
   if (follows(last) || last.at < (crash?.trueUs ?? 0)) return undefined;
   return joinHints(
     (quote) =>

@@ -40,10 +40,7 @@ function visitsOf(observed: Observed): readonly Visit[] {
  * A restart makes a node forget what it has sent and received, so the others need nothing more from its earlier visit.
  */
 const hasCrashed = ({ run }: Observed, { node, entry }: Visit, until: number): boolean =>
-  run.history.some(
-    (event) =>
-      event.kind === 'node.stopped' && event.node === node && event.trueUs >= entry.at && event.trueUs <= until,
-  );
+  (runningAt(run, until).get(node) ?? Number.POSITIVE_INFINITY) > entry.at;
 
 /**
  * Checks that each entry happens after the previous exit. Every safe lock has this property, because a node may stay

@@ -2,6 +2,7 @@
 import { describeDuration } from '../../../core/text/duration.ts';
 import { pluralise } from '../../../core/text/plural.ts';
 import { seconds } from '../../../core/time.ts';
+import { initialClusterState, nextClusterState } from '../../../runtime/cluster-state.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
 import type { Run } from '../../../simulation/scenario/scenario.ts';
 import { joinHints, listUsualCauses } from '../hint.ts';
@@ -29,14 +30,17 @@ interface Request {
 export function requestsOf({ history }: Run): readonly Request[] {
   const requests: Request[] = [];
   const open = new Map<number, Request>();
-  for (const { kind, node, trueUs } of history) {
+  let state = initialClusterState;
+  for (const event of history) {
+    const { kind, node, trueUs } = event;
+    state = nextClusterState(state, event);
     const request = open.get(node);
     if (kind === 'mutex.requested') {
       const next = { node, requested: trueUs, entered: Number.POSITIVE_INFINITY, ended: Number.POSITIVE_INFINITY };
       requests.push(next);
       open.set(node, next);
     } else if (request !== undefined && kind === 'mutex.entered') request.entered = trueUs;
-    else if (request !== undefined && (kind === 'mutex.exited' || kind === 'node.stopped')) {
+    else if (request !== undefined && !state.waiting.has(node) && !state.inside.has(node)) {
       request.ended = trueUs;
       open.delete(node);
     }

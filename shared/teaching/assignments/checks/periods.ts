@@ -1,5 +1,7 @@
 /** Divides a run into quiet periods, in which no fault starts or ends, the links work, and no node is paused. */
+import { lastUpTo } from '../../../core/binary-search.ts';
 import { describeDuration } from '../../../core/text/duration.ts';
+import { initialClusterState, nextClusterState, type Process } from '../../../runtime/cluster-state.ts';
 import type { Quote } from '../../../runtime/program/wording.ts';
 import { isLateStart, type Run, type TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 
@@ -25,20 +27,37 @@ export function describeTime(at: number, { from, cause }: QuietPeriod, limit: nu
   return `${at === from + limit ? length : quote(length, `${describeDuration(limit)} or more`)} after ${cause}`;
 }
 
-const isStartOrStop = ({ kind }: Run['history'][number]): boolean => kind === 'node.started' || kind === 'node.stopped';
+type Processes = ReadonlyMap<number, Process>;
+type Changes = readonly { readonly at: number; readonly processes: Processes }[];
+
+/** The checks ask about many instants of one history. */
+const changesByHistory = new WeakMap<Run['history'], Changes>();
+
+function listChanges(history: Run['history']): Changes {
+  let state = initialClusterState;
+  return history.flatMap((event) => {
+    const before = state;
+    state = nextClusterState(before, event);
+    return state.processes === before.processes ? [] : { at: event.trueUs, processes: state.processes };
+  });
+}
+
+/** The latest process of each node that has started by `at`. */
+export function processesAt({ history }: Pick<Run, 'history'>, at: number): Processes {
+  const changes = changesByHistory.get(history) ?? listChanges(history);
+  changesByHistory.set(history, changes);
+  return changes[lastUpTo(changes, at, (change) => change.at)]?.processes ?? new Map();
+}
 
 /** The running nodes in id order, each with the time of its start. */
-export function runningAt({ history }: Pick<Run, 'history'>, at: number): ReadonlyMap<number, number> {
-  const changes = history.filter((event) => isStartOrStop(event) && event.trueUs <= at);
-  const latest = new Map(changes.map((event) => [event.node, event]));
-  const starts = [...latest.values()].filter(({ kind }) => kind === 'node.started').toSorted((a, b) => a.node - b.node);
-  return new Map(starts.map(({ node, trueUs }) => [node, trueUs]));
+export function runningAt(run: Pick<Run, 'history'>, at: number): ReadonlyMap<number, number> {
+  const running = [...processesAt(run, at)].filter(([, { state }]) => state !== 'down');
+  return new Map(running.toSorted(([a], [b]) => a - b).map(([node, { sinceUs }]) => [node, sinceUs]));
 }
 
 type Outline = Pick<Run, 'history'> & { readonly scenario: Pick<Run['scenario'], 'timeline' | 'span'> };
 
 export function quietPeriodsOf({ scenario: { timeline, span }, history }: Outline): readonly QuietPeriod[] {
-  const changes = history.filter(isStartOrStop);
   const edges = [{ at: 0, cause: 'the start', isStartOrElect: true }, ...timeline.flatMap(edgesOf)].toSorted(
     (a, b) => a.at - b.at,
   );
@@ -46,7 +65,7 @@ export function quietPeriodsOf({ scenario: { timeline, span }, history }: Outlin
     const until = Math.min(edges[i + 1]?.at ?? Number.POSITIVE_INFINITY, span + 1);
     if (from >= until || timeline.some((entry) => entry.verb !== 'kill' && entry.at <= from && from < endOf(entry)))
       return [];
-    return [{ from, until, ...edge, running: runningAt({ history: changes }, from) }];
+    return [{ from, until, ...edge, running: runningAt({ history }, from) }];
   });
 }
 

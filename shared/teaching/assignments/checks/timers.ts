@@ -5,6 +5,7 @@ import { nameOf } from '../text.ts';
 import { formatSeconds } from '../trace.ts';
 import type { TimedExchange } from '../types.ts';
 import type { Hint, Observed, Violation } from './check.ts';
+import { runningAt } from './periods.ts';
 
 interface Timer {
   readonly node: number;
@@ -20,11 +21,9 @@ type Deadline = Pick<Violation, 'at' | 'nodes'> & { readonly since: number };
 const minShare = 0.1;
 
 function runningTimersOf({ run, steps }: Observed, node: number, at: number): readonly Timer[] {
-  const crashed =
-    run.history.findLast((event) => event.kind === 'node.stopped' && event.node === node && event.trueUs <= at)
-      ?.trueUs ?? -1;
+  const started = runningAt(run, at).get(node) ?? Number.POSITIVE_INFINITY;
   const timers = new Map<string, Timer>();
-  for (const setIn of steps.filter((step) => step.node === node && step.at > crashed && step.at <= at)) {
+  for (const setIn of steps.filter((step) => step.node === node && step.at >= started && step.at <= at)) {
     const { input, actions } = setIn;
     if (input.type === 'timer') timers.delete(input.name);
     for (const action of actions) {
