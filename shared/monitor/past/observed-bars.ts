@@ -45,12 +45,18 @@ export class ObservedBars extends Bars {
     this.revision += 1;
   }
 
-  #takeLeaderFrom(node: number, { leader, term }: Pick<ConsoleEventOf<'clock.line'>, 'leader' | 'term'>): void {
+  /** A segment from before the missing events may be out of date, so the next one decides again. */
+  #takeLeaderFrom(
+    node: number,
+    { leader, term, trueUs }: Pick<ConsoleEventOf<'clock.line'>, 'leader' | 'term' | 'trueUs'>,
+  ): void {
     const sinceUs = this.#unknownSinceUs.get(node);
     if (sinceUs === undefined) return;
-    this.#unknownSinceUs.delete(node);
-    if (leader !== node || !this.isUp(node)) return;
-    this.open(node, 'leads', sinceUs, term === null ? '' : `term ${termNumberOf(term)}`, term);
-    this.revision += 1;
+    if (trueUs >= sinceUs) this.#unknownSinceUs.delete(node);
+    const before = this.at(node, 'leads', Number.MAX_SAFE_INTEGER);
+    if (leader !== node) this.close(node, 'leads', sinceUs);
+    else if (this.isUp(node))
+      this.open(node, 'leads', sinceUs, term === null ? '' : `term ${termNumberOf(term)}`, term);
+    if (this.at(node, 'leads', Number.MAX_SAFE_INTEGER) !== before) this.revision += 1;
   }
 }

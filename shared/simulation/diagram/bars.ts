@@ -30,6 +30,8 @@ export interface Bar {
   stateAfter?: NodeState | undefined;
   /** For an `up` bar after which the node was paused or unreachable, and went down at `toUs`. */
   silence?: { readonly state: SilentState; readonly toUs: number };
+  /** For an `up` bar that has ended: the kinds of bar that ended with it, and go on if the process runs again. */
+  interrupted?: readonly BarKind[];
   /** For a bar that ends only because the node's next events are missing. */
   isEndUnknown?: boolean;
 }
@@ -141,7 +143,11 @@ export class Bars {
   }
 
   protected isUp(node: number): boolean {
-    return this.bars(node, 'up').at(-1)?.toUs === Number.POSITIVE_INFINITY;
+    return this.#isOpen(node, 'up');
+  }
+
+  #isOpen(node: number, kind: BarKind): boolean {
+    return this.bars(node, kind).at(-1)?.toUs === Number.POSITIVE_INFINITY;
   }
 
   addEvent(event: BarEvent): void {
@@ -168,7 +174,7 @@ export class Bars {
         this.open(node, 'election', trueUs, '');
         break;
       case 'election.elected':
-        this.#close(node, 'election', trueUs);
+        this.close(node, 'election', trueUs);
         if (event.leader === node)
           this.open(node, 'leads', trueUs, `term ${(event.term as Term).number}`, formatTerm(event.term as Term));
         else this.#endLeadership(node, trueUs);
@@ -181,24 +187,24 @@ export class Bars {
         break;
       case 'berkeley.round-finished':
       case 'berkeley.round-refused':
-        this.#close(node, 'round', trueUs);
+        this.close(node, 'round', trueUs);
         break;
       case 'mutex.requested':
         this.#markRequested(node, trueUs, event.timestamp as number);
         break;
       case 'mutex.entered':
-        this.#close(node, 'wanted', trueUs);
+        this.close(node, 'wanted', trueUs);
         this.open(node, 'held', trueUs, tokenLabel(event.token as FencingToken | null));
         break;
       case 'mutex.lapsed':
         this.open(node, 'lapsed', trueUs, 'lease expired');
         break;
       case 'mutex.exited':
-        this.#close(node, 'held', trueUs);
-        this.#close(node, 'lapsed', trueUs);
+        this.close(node, 'held', trueUs);
+        this.close(node, 'lapsed', trueUs);
         break;
       default:
-        if (endsRequest(event)) this.#close(node, 'wanted', trueUs);
+        if (endsRequest(event)) this.close(node, 'wanted', trueUs);
     }
   }
 
@@ -245,15 +251,12 @@ export class Bars {
   protected markUp(node: number, incarnation: number, atUs: number): void {
     const last = this.bars(node, 'up').at(-1);
     if (last !== undefined && atUs <= last.toUs) return;
-    if (last?.incarnation !== incarnation) for (const kind of lockKinds) this.#close(node, kind, atUs);
+    if (last?.incarnation !== incarnation) for (const kind of lockKinds) this.close(node, kind, atUs);
     // A process that was paused continues its earlier activities.
     else if (!last.isEndUnknown)
-      for (const kind of barKinds) {
+      for (const kind of last.interrupted ?? []) {
         const bar = this.bars(node, kind).at(-1);
-        // A silence leaves the bars of the lock open, so one that ends there was ended by the node.
-        if (isSilent(last.stateAfter) && lockKinds.has(kind)) continue;
-        if (kind !== 'up' && kind !== 'stalled' && bar?.toUs === last.toUs)
-          this.#push({ ...bar, fromUs: atUs, toUs: Number.POSITIVE_INFINITY });
+        if (bar !== undefined) this.#push({ ...bar, fromUs: atUs, toUs: Number.POSITIVE_INFINITY });
       }
     this.#push({ kind: 'up', node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label: '', incarnation });
   }
@@ -265,7 +268,7 @@ export class Bars {
   }
 
   #markRequested(node: number, atUs: number, timestamp: number): void {
-    this.#close(node, 'wanted', atUs);
+    this.close(node, 'wanted', atUs);
     this.#push({ kind: 'wanted', node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label: '', timestamp });
   }
 
@@ -273,19 +276,22 @@ export class Bars {
   protected open(node: number, kind: BarKind, atUs: number, label: string, term?: string | null): void {
     const last = this.bars(node, kind).at(-1);
     if (last?.toUs === Number.POSITIVE_INFINITY && last.label === label) return;
-    this.#close(node, kind, atUs);
+    this.close(node, kind, atUs);
     this.#push({ kind, node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label, term });
   }
 
-  #close(node: number, kind: BarKind, atUs: number): void {
+  /** An activity may also end while its node is silent. */
+  protected close(node: number, kind: BarKind, atUs: number): void {
     const last = this.bars(node, kind).at(-1);
+    const up = this.bars(node, 'up').at(-1);
     if (last?.toUs === Number.POSITIVE_INFINITY) last.toUs = Math.max(last.fromUs, atUs);
+    if (up?.interrupted?.includes(kind)) up.interrupted = up.interrupted.filter((other) => other !== kind);
   }
 
   /** Also ends the node's Berkeley round, because a former leader abandons its round without emitting an event. */
   #endLeadership(node: number, atUs: number): void {
-    this.#close(node, 'leads', atUs);
-    this.#close(node, 'round', atUs);
+    this.close(node, 'leads', atUs);
+    this.close(node, 'round', atUs);
   }
 
   /** Ends the bars of a node that does not run, but not before its last event: a note has the time of a snapshot. */
@@ -294,7 +300,10 @@ export class Bars {
     const endUs = Math.max(atUs, this.#lastEventUs(node));
     if (state === 'down' && isSilent(up?.stateAfter)) up.silence = { state: up.stateAfter, toUs: endUs };
     if (up !== undefined && state !== undefined && state !== 'starting') up.stateAfter = state;
-    for (const kind of barKinds) if (!(isSilent(state) && lockKinds.has(kind))) this.#close(node, kind, endUs);
+    const ending = barKinds.filter((kind) => this.#isOpen(node, kind) && !(isSilent(state) && lockKinds.has(kind)));
+    for (const kind of ending) this.close(node, kind, endUs);
+    const activities = ending.filter((kind) => kind !== 'up');
+    if (up !== undefined && activities.length > 0) up.interrupted = [...(up.interrupted ?? []), ...activities];
   }
 
   /** Ends the bars of a node at its last known event, because the next events of `incarnation` are missing. */
