@@ -148,6 +148,8 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   let untaken: RecentElection[] = [];
   /** The messages of the latest step outside an election. A node may answer a message before it records its start. */
   let beforeStart: readonly MessageEvent[] = [];
+  /** The latest message that arrived after its election had ended. */
+  let overdue: EventOf<'message.received'> | undefined;
 
   /** The last election that has finished by `at`. */
   const last = (at: TrueTime): FinishedElection | undefined =>
@@ -287,6 +289,12 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
     const isLateWin = event.seq !== 0 && event.leader === node && newestElection?.candidates.has(node);
     if (isLateWin && newestElection?.config === configOf()) running ??= newestElection;
     if (event.seq !== 0) retain(event);
+    // An election lasts until its last message has made a node accept the winner.
+    const isOverdue = running === undefined && overdue?.node === node && overdue.trueUs === at;
+    if (isOverdue && finished?.winners.some((won) => compareTerms(won, term) === 0)) {
+      retain(event, newestElection);
+      finished = { ...finished, lasted: elapsed(finished.began, at) };
+    }
     running?.candidates.delete(node);
     running?.accepted.add(node);
     if (running !== undefined && event.leader === node) running.lastWin = term;
@@ -332,6 +340,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
     const election = newestElection;
     if (finished === undefined || election?.config !== configOf()) return;
     if (election.down.includes(event.node) || !election.messages.hasSent(event)) return;
+    overdue = event;
     election.messages.add(event);
     election.outstanding -= 1;
     election.hasOverdueMessage = true;
