@@ -1,8 +1,8 @@
 /** Reads history files, for both the command line and the web UI. It reads every version and validates every line. */
 
-import type { z } from 'zod';
+import { z } from 'zod';
 import { type Fields, isObject, parseJson } from '../../core/json.ts';
-import { integer } from '../../core/schema.ts';
+import { anyNodeId, count, integer } from '../../core/schema.ts';
 import { type HistoryEvent, noteKinds } from '../../runtime/history.ts';
 import { eventSchema } from '../../runtime/wire/event-schema.ts';
 import { events } from '../../runtime/wire/events.ts';
@@ -48,7 +48,19 @@ export class LineError extends Error {
 
 export const emptyHistoryError = (source: string): string => `${source} is empty: it contains no events`;
 
-const notes = noteKinds.map((kind) => [kind, eventSchema(kind, {}).extend({ clockUs: integer.nullable() })] as const);
+const shapedLink = events['link.shaped'].pick({ node: true, verb: true, to: true, how: true, lasts: true });
+const givenCommand = {
+  verb: z.string(),
+  args: z.array(z.string()),
+  nodes: z.array(anyNodeId),
+  afterUs: integer,
+  lasts: count.optional(),
+  links: z.array(shapedLink).optional(),
+};
+const notes = noteKinds.map((kind) => {
+  const schema = eventSchema(kind, kind === 'command.given' ? givenCommand : {});
+  return [kind, schema.extend({ clockUs: integer.nullable() })] as const;
+});
 const schemas: ReadonlyMap<unknown, z.ZodType> = new Map<string, z.ZodType>([...Object.entries(events), ...notes]);
 const schemasOfVersion1: ReadonlyMap<unknown, z.ZodType> = new Map([...schemas, ...Object.entries(version1Schemas)]);
 

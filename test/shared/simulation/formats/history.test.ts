@@ -94,6 +94,7 @@ describe('an error names its cause', () => {
     ],
     ['a saved run', [{ scenario: 'split-classic', edits: [] }], 'this is a saved run, not a history'],
     ['a negative time', [first, { ...rest[0], trueUs: -1 }], 'trueUs: Too small'],
+    ['a command without its verb', [first, { ...rest[0], kind: 'command.given' }], 'command.given: verb'],
     ['two histories in one file', [first, ...rest.slice(0, 2), first], 'line 4: a second history begins here'],
     ['a missing run record', [{ ...first, run: undefined }], 'line 1: the run record is not valid (run:'],
     [
