@@ -4,7 +4,7 @@
 #   docker compose up                 then http://127.0.0.1:8080 and http://127.0.0.1:3000
 #   docker compose kill master        crashes the leader; `docker compose start master` brings it back
 #   docker compose run --rm lockstep status           any `lockstep` command, without Node on the host
-#   docker compose down -v            deletes all state, including the cluster key
+#   docker compose down -v            deletes all state, including the cluster key and the stored runs
 #
 # Published ports are on loopback, nodes publish none, and nothing here is privileged. Every setting below that reads
 # ${...} can be set for all nodes at once, with a line such as CLOCK=cristian in a file .env beside this one.
@@ -211,6 +211,8 @@ services:
       CONSOLE_PORT: "8080"
       METRICS_PORT: "4100"
       TOKEN_FILE: /var/lib/lockstep/token
+      # The last five runs, for their reports.
+      RUNS_DIR: /var/lib/lockstep/runs
       # The URLs at which a browser reaches the published ports: on this host, or through a proxy.
       PUBLIC_URL: "${PUBLIC_URL:-http://127.0.0.1:${CONSOLE_PORT:-8080}}"
       GRAFANA_URL: "${GRAFANA_URL:-http://127.0.0.1:${GRAFANA_PORT:-3000}}"

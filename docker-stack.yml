@@ -105,7 +105,8 @@ services:
       PUBLIC_URL: "${PUBLIC_URL:-http://127.0.0.1:8080}"
       OPERATOR_TOKEN: "${OPERATOR_TOKEN:-}"
       VIEWER_TOKEN: "${VIEWER_TOKEN:-}"
-    volumes: [*tmp]
+      RUNS_DIR: /var/lib/lockstep/runs
+    volumes: [*tmp, {type: volume, source: console-runs, target: /var/lib/lockstep}]
     networks: [cluster, edge]
     ports: [{target: 8080, published: 8080, mode: host}]
     deploy:
@@ -151,4 +152,5 @@ volumes:
   mobile-state: {}
   laptop-state: {}
   ledger-state: {}
+  console-runs: {}
   prometheus-data: {}

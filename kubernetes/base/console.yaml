@@ -32,6 +32,7 @@ spec:
             - {name: KUBERNETES_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
             # `lockstep --kubernetes` reads the operator token from this file.
             - {name: TOKEN_FILE, value: /tmp/token}
+            - {name: RUNS_DIR, value: /var/lib/lockstep/runs}
           ports: [{name: http, containerPort: 8080}, {name: metrics, containerPort: 4100}]
           startupProbe: {httpGet: {path: /healthz, port: metrics}, periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 150}
           # Not /readyz, which needs a node: Prometheus must reach the console also while all nodes are down.
@@ -42,6 +43,9 @@ spec:
           volumeMounts:
             - {name: key, mountPath: /run/lockstep, readOnly: true}
             - {name: tmp, mountPath: /tmp}
+            - {name: runs, mountPath: /var/lib/lockstep}
       volumes:
         - {name: key, secret: {secretName: cluster-key, defaultMode: 0440}}
         - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
+        # The stored runs outlive the console's container, but not its pod.
+        - {name: runs, emptyDir: {sizeLimit: 128Mi}}

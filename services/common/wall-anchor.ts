@@ -7,7 +7,7 @@
  * somebody changed the host's clock.
  */
 import { elapsed, later, milliseconds } from '../../shared/core/time.ts';
-import type { WallJump } from '../../shared/core/wall-clock.ts';
+import { type WallClock, type WallJump, wallTimeAt } from '../../shared/core/wall-clock.ts';
 import { trueNow, wallNow } from './clock.ts';
 
 /** A wall-clock reading is discarded if the readings of true time before and after it are further apart than this. */
@@ -38,6 +38,12 @@ export class WallAnchor {
     const byUs = this.#anchor - before;
     if (Math.abs(byUs) >= minJumpUs && this.jumps.push({ atUs: trueNow(), byUs }) > maxJumps) this.jumps.shift();
     return this.#anchor;
+  }
+
+  /** Takes over the jumps that an earlier program had found by `untilUs`, and adds the one since then. */
+  continueFrom({ wallUs, wallJumps = [] }: WallClock, untilUs: number): void {
+    const byUs = wallTimeAt({ wallUs: this.now(), wallJumps: this.jumps }, 0) - wallUs;
+    this.jumps.unshift(...wallJumps, ...(Math.abs(byUs) < minJumpUs ? [] : [{ atUs: untilUs + 1, byUs }]));
   }
 
   #read(): void {

@@ -5,6 +5,7 @@
  */
 
 import { randomBytes } from 'node:crypto';
+import { isAbsolute } from 'node:path';
 import { z } from 'zod';
 import type { ElectionConfig } from '../../shared/algorithms/elections/config.ts';
 import type { MutexConfig } from '../../shared/algorithms/locks/config.ts';
@@ -42,6 +43,8 @@ export interface Config {
   readonly isCompose: boolean;
   /** Under Compose, its folder outlives the console. */
   readonly tokenFile: string | undefined;
+  /** The folder of the stored runs. Without one, no run is stored. */
+  readonly runsDir: string | undefined;
   /** The assumptions under which clocks are checked. */
   readonly clocks: ClockAssumptions;
   /** The averaging method of the Berkeley algorithm. */
@@ -78,6 +81,7 @@ export const variables = {
   LISTEN_HOST: { type: z.string().min(1).default('0.0.0.0'), allowed: 'a host name or an IP address' },
   CONSOLE_PORT: { type: port(8080), allowed: 'a port, 1 to 65535' },
   METRICS_PORT: { type: port(4100), allowed: 'a port, 1 to 65535' },
+  RUNS_DIR: { type: z.string().refine(isAbsolute).optional(), allowed: 'the absolute path of a directory' },
   RUNTIME: { type: choice(['processes', 'docker']).default('docker'), allowed: 'processes or docker' },
   KUBERNETES_NAMESPACE: nodeVariables.KUBERNETES_NAMESPACE,
   SWARM_STACK: {
@@ -202,6 +206,7 @@ function buildConfig(
     runtime: values.RUNTIME,
     orchestrator,
     isCompose,
+    runsDir: values.RUNS_DIR,
     average: member.berkeley.average,
     clocks: nodeClockAssumptionsOf(member),
     election,

@@ -33,6 +33,8 @@ import { runnableScenarios } from './control/timelines.ts';
 import { createLogRelay } from './log-relay/log-relay.ts';
 import { progressLogger } from './progress-log.ts';
 import { webUiUrl } from './report.ts';
+import { newRunId } from './runs/run-folder.ts';
+import { StoredRuns } from './runs/stored-runs.ts';
 import { createHealthPort } from './server/health.ts';
 import { createApp, createHttpPort } from './server/http.ts';
 import { serveLive } from './server/live.ts';
@@ -61,12 +63,15 @@ async function run(config: Config): Promise<void> {
   initTrueTime(config.trueTime);
   const printer = new Printer(1);
   const log = createLog('console', config.logLevel, config.logFormat);
+  const wall = new WallAnchor();
+  const storedRuns =
+    config.runsDir === undefined ? undefined : new StoredRuns(config.runsDir, config, wall, (text) => log.warn(text));
   const monitor = new Monitor(cluster, runtime, config.clocks, config.election, config.mutex, {
     origin: { release: version, config: config.recorded },
     faults: config.faults,
+    runs: { newId: newRunId(), last: await storedRuns?.open() },
   });
   const ticker = new Ticker(tickOffsetMs);
-  const wall = new WallAnchor();
   const readWall = (): WallClock => ({ wallUs: wall.now(), wallJumps: wall.jumps });
   const relay = createLogRelay(config, wall, () => monitor.snapshot.state.clockLimits);
   const collector = startCollector(cluster, config.key, monitor, {
@@ -112,7 +117,10 @@ async function run(config: Config): Promise<void> {
     (verb, args) => links.execute(verb, args),
     nowUs,
   );
-  const port = createHttpPort(createApp(access, monitor, commands, undefined, collector.handleWaitingFrames, readWall));
+  const earlierRuns = storedRuns?.earlierThan(monitor);
+  const port = createHttpPort(
+    createApp(access, monitor, commands, undefined, collector.handleWaitingFrames, readWall, earlierRuns),
+  );
   const live = serveLive({
     access,
     monitor,
@@ -170,6 +178,7 @@ async function run(config: Config): Promise<void> {
     isSkipped = !isSkipped && gapUs > stallThresholdUs;
     if (isSkipped) return;
     monitor.tick(now);
+    storedRuns?.update(monitor, now);
     live.tick();
     logProgress(monitor.snapshot.state);
     report?.(monitor.snapshot.state);
@@ -187,6 +196,7 @@ async function run(config: Config): Promise<void> {
       server.close();
       closeConnections();
     }
+    await storedRuns?.close(monitor);
   });
 }
 

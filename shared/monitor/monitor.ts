@@ -12,7 +12,7 @@ import type { MutexAlgorithm, MutexConfig } from '../algorithms/locks/config.ts'
 import type { ClockAssumptions } from '../checkers/clock.ts';
 import type { FaultPlan } from '../checkers/faults.ts';
 import type { MutexCheckerConfig } from '../checkers/mutex.ts';
-import type { VerdictKind } from '../checkers/verdict.ts';
+import { mergeVerdicts, type Verdict, type VerdictKind } from '../checkers/verdict.ts';
 import { isSilent, notedState } from '../core/node-state.ts';
 import type { Incarnation, NodeId } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
@@ -46,6 +46,8 @@ import {
 import { NodeStates } from './node-states.ts';
 import { Backlog } from './past/backlog.ts';
 import { RecentCurves } from './recent-curves.ts';
+import { type KeptRuns, RunKeeper } from './resume/run-keeper.ts';
+import type { StoredRun } from './resume/stored-run.ts';
 import { nextSnapshotTime, type Snapshot, takeSnapshot, withSection } from './snapshot.ts';
 import { Suspicions } from './suspicions.ts';
 import { SwitchLog } from './switch-log.ts';
@@ -62,6 +64,8 @@ interface Options {
   readonly isOrdered?: boolean;
   /** Where the checks of a recording end. */
   readonly checkedUntil?: TrueTime | undefined;
+  /** For a console that stores its runs. */
+  readonly runs?: KeptRuns | undefined;
 }
 
 /** A node reports ten times a second. Its report is overdue if it is this far behind that of another node. */
@@ -89,7 +93,8 @@ export class Monitor {
   readonly #checker: LiveChecker;
   readonly #states: NodeStates;
   readonly #writer: JournalWriter;
-  readonly #queue = new EventQueue((event) => this.#writer.observe(event));
+  readonly #keeper: RunKeeper;
+  readonly #queue = new EventQueue((event) => this.#keeper.observe(event));
   /** The newest start of an election that any node has reported. */
   #electionStartUs = 0;
   readonly #violations = new Map<string, number>();
@@ -104,7 +109,7 @@ export class Monitor {
     clocks: ClockAssumptions,
     election?: ElectionConfig,
     mutex?: MutexConfig & MutexCheckerConfig,
-    { history = new HistoryRing(), origin, faults, isOrdered = false, checkedUntil }: Options = {},
+    { history = new HistoryRing(), origin, faults, isOrdered = false, checkedUntil, runs }: Options = {},
   ) {
     this.#origin = origin;
     this.history = history;
@@ -121,6 +126,7 @@ export class Monitor {
       isOrdered,
     );
     this.#writer = new JournalWriter(this.nodes, { mutex: this.lock, election, faults }, this.clockSettings);
+    this.#keeper = new RunKeeper(this.nodes, this.#writer, { election, faults }, runs);
     this.#states = new NodeStates(this.activeFaults, runtime !== 'browser', (node, note) => {
       const { id, state, stateSinceUs } = node;
       if (note !== undefined) this.recordNote(node, note, isSilent(state) ? { state } : {}, stateSinceUs);
@@ -135,7 +141,13 @@ export class Monitor {
   }
 
   get journal(): Journal {
-    return this.#writer.journal;
+    return this.#keeper.journal;
+  }
+
+  /** What the next console needs to continue the run; `undefined` until the journal has begun. */
+  get stored(): StoredRun | undefined {
+    const violations = this.#snapshot.state.verdicts.filter(({ isViolated }) => isViolated);
+    return this.#keeper.toStored(violations);
   }
 
   get overdue(): readonly Overdue[] {
@@ -184,6 +196,7 @@ export class Monitor {
         recordHello(node, frame.bootId, frame.incarnation as Incarnation);
         for (const event of frame.summary ?? []) recordClockEvent(node, event);
         this.#checker.addHello(node, frame);
+        this.#keeper.recordHello(node, nowUs);
         node.setup = frame.setup ?? node.setup;
         if (frame.setup !== undefined && frame.generation !== undefined)
           this.switches.announce({ ...frame.setup, generation: frame.generation });
@@ -237,6 +250,7 @@ export class Monitor {
   handleDisconnect(node: NodeRecord, isGone = true, absentUntilUs = node.absentUntilUs): void {
     node.connected = false;
     node.gone ||= isGone;
+    if (isGone) this.#keeper.recordGone(node.id);
     node.absentUntilUs = absentUntilUs;
   }
 
@@ -312,7 +326,7 @@ export class Monitor {
       ...snapshot,
       state: {
         ...snapshot.state,
-        verdicts,
+        verdicts: this.#withEarlierViolations(verdicts),
         elections,
         checkDelayUs,
         faults: this.activeFaults.at(nowUs),
@@ -330,9 +344,15 @@ export class Monitor {
   #writeJournal({ atUs, state }: Snapshot): void {
     const { beganAt, checks, at: checkedUs } = this.#checker;
     if (beganAt === undefined) return;
-    this.#writer.beginAt(beganAt);
-    this.#writer.assumeSetup(state.setup);
-    this.#writer.advanceTo(this.#queue.deliverUpTo(atUs, this.nodes), checks.elections?.takeRecent(checkedUs) ?? []);
+    const elections = checks.elections?.takeRecent(checkedUs) ?? [];
+    const checked = { beganUs: beganAt, untilUs: checkedUs, setup: state.setup, elections };
+    this.#keeper.advanceTo(this.#queue.deliverUpTo(atUs, this.nodes), checked);
+  }
+
+  /** Adds what the earlier consoles of this run have found. */
+  #withEarlierViolations(verdicts: readonly Verdict[]): readonly Verdict[] {
+    const earlier = this.#keeper.continued?.violations ?? [];
+    return earlier.length === 0 ? verdicts : mergeVerdicts(verdicts, earlier);
   }
 
   #trackEvent(node: NodeRecord, event: HistoryEvent): void {

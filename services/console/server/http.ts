@@ -8,14 +8,16 @@
 
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
-import express, { type ErrorRequestHandler, type Express, type RequestHandler } from 'express';
+import express, { type ErrorRequestHandler, type Express, type Request, type RequestHandler } from 'express';
 import { rateLimit } from 'express-rate-limit';
 import helmet from 'helmet';
 import type { WallClock } from '../../../shared/core/wall-clock.ts';
+import { type ClusterJournal, formatJournalLines } from '../../../shared/monitor/frames/stored-runs.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { markAuthenticated, openPort, type Port } from '../../common/net/port.ts';
 import { packageFolder } from '../../common/package.ts';
 import { type CommandRouter, parseCommand } from '../control/commands.ts';
+import type { EarlierRuns } from '../runs/stored-runs.ts';
 import {
   type Access,
   bearerTokenOf,
@@ -86,6 +88,7 @@ export function createApp(
   staticFolder: string = webUiFolder,
   updateHistory: () => void = () => undefined,
   readWall: () => WallClock | undefined = () => undefined,
+  earlierRuns?: EarlierRuns,
 ): Express {
   const app = express();
   app.disable('x-powered-by');
@@ -133,15 +136,23 @@ export function createApp(
     // does not need it again.
     response.json(since === 0 ? { ...found, run: monitor.runInfo, completeUntilUs: monitor.snapshot.atUs } : found);
   });
-  app.get('/api/journal', requireViewer, (_, response) => {
-    const { episodes, changes, curve, droppedEpisodes } = monitor.journal;
-    // The episodes can have many megabytes, so each waits until the client has taken the one before it.
-    function* writeLines(): Generator<string> {
-      for (const line of [{ ...readWall(), droppedEpisodes, changes, curve }, ...episodes])
-        yield `${JSON.stringify(line)}\n`;
-    }
-    // A client that has left needs no answer.
-    pipeline(writeLines, response.type('application/jsonl'), () => undefined);
+  const isOperator = (request: Request): boolean => mayCommand(access, bearerTokenOf(request.headers));
+  app.get('/api/runs', requireViewer, (request, response) => {
+    response.json(earlierRuns?.list(isOperator(request)) ?? []);
+  });
+  const presentRun = (): ClusterJournal => ({
+    journal: monitor.journal,
+    nodes: monitor.nodes.map(({ id, name, role }) => ({ id, name, role })),
+    runtime: monitor.runtime,
+    wall: readWall(),
+    setup: monitor.snapshot.state.setup,
+  });
+  app.get('/api/journal', requireViewer, async (request, response) => {
+    const { run: id } = request.query;
+    const run = id === undefined ? presentRun() : await earlierRuns?.read(String(id), isOperator(request));
+    if (run === undefined) return fail(response, 404, 'the console has no such run');
+    // Each line waits until the client has taken the one before it. A client that has left needs no answer.
+    pipeline(formatJournalLines(run), response.type('application/jsonl'), () => undefined);
   });
 
   app.post(
@@ -154,13 +165,13 @@ export function createApp(
     rateLimit({
       windowMs: 60 * seconds,
       limit: 20,
-      skip: (request) => mayCommand(access, bearerTokenOf(request.headers)),
+      skip: isOperator,
       legacyHeaders: false,
       handler: rejectRateLimited,
       validate,
     }),
     (request, response, next) => {
-      if (!mayCommand(access, bearerTokenOf(request.headers)))
+      if (!isOperator(request))
         return fail(response, 401, 'commands need the operator token, as Authorization: Bearer TOKEN');
       markAuthenticated(request.socket);
       next();

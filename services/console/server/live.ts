@@ -156,7 +156,7 @@ export function serveLive({
   let dropped = 0;
   let outline = '';
   let totals: { readonly of: string; readonly frame: EncodedFrame } = { of: '', frame: { seq, line: Buffer.alloc(0) } };
-  let lastHello = { wallUs: wallUs(), can: JSON.stringify(can()) };
+  let lastHello = { wallUs: wallUs(), can: JSON.stringify(can()), jumps: hello.wallJumps?.length };
 
   function handleOpen(socket: WebSocket, request: IncomingMessage): void {
     const viewer: Viewer = {
@@ -331,8 +331,9 @@ export function serveLive({
    * connected or left.
    */
   function resendHelloIfChanged(): void {
-    const now = { wallUs: wallUs(), can: JSON.stringify(can()) };
-    if (Math.abs(now.wallUs - lastHello.wallUs) <= clockSetUs && now.can === lastHello.can) return;
+    const now = { wallUs: wallUs(), can: JSON.stringify(can()), jumps: hello.wallJumps?.length };
+    const isSameClock = Math.abs(now.wallUs - lastHello.wallUs) <= clockSetUs && now.jumps === lastHello.jumps;
+    if (isSameClock && now.can === lastHello.can) return;
     lastHello = now;
     const viewerHello = helloFrame(false);
     const operatorHello = helloFrame(true);

@@ -1,5 +1,5 @@
 /** Builds the environment variables of each process of a local cluster, as a Compose file does for containers. */
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Algorithm, Mode } from '../../../shared/algorithms/elections/config.ts';
 import type { MutexAlgorithm } from '../../../shared/algorithms/locks/config.ts';
 import { consoleId } from '../../common/cluster.ts';
@@ -23,6 +23,8 @@ export interface LaunchSettings {
    */
   readonly program?: string | undefined;
   readonly seed?: number | undefined;
+  /** Where the console stores its runs. By default they are removed with the cluster. */
+  readonly runsDir?: string | undefined;
   /** Additional environment variables for every process. */
   readonly env?: Readonly<Record<string, string>> | undefined;
 }
@@ -71,6 +73,7 @@ export const consoleEnvironment = (
   METRICS_PORT: `${portOf(workspace.ports, consoleId)}`,
   PUBLIC_URL: publicUrl(workspace.ports.console),
   OPERATOR_TOKEN: workspace.token,
+  RUNS_DIR: resolve(settings.runsDir ?? stateDirIn(workspace.folder, 'console')),
   ...settings.env,
 });
 

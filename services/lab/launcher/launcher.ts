@@ -5,8 +5,8 @@
  * and a state folder per node that outlives the node's process. The launcher's caller can kill, pause and restart
  * nodes. The console can do the same over its IPC channel.
  *
- * On exit, the launcher removes all its files except the compile cache. Without that cache, the processes spend half of
- * their start-up time compiling.
+ * On exit, the launcher removes all its files except the stored runs of `up` and the compile cache. Without that cache,
+ * the processes spend half of their start-up time compiling.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -244,7 +244,7 @@ export class Launcher {
   async #stopOrWipe(program: ManagedProcess, command: 'stop' | 'wipe'): Promise<Result> {
     const { name, child } = program;
     if (command === 'stop' && !child.isAlive()) return refusal(processErrorsOf(name).notRunning);
-    if (command === 'wipe' && name === consoleName) return refusal('the console has no persisted state to wipe');
+    if (command === 'wipe' && name === consoleName) return refusal('only a node can be wiped, not the console');
     program.isExitExpected = true;
     await child.stop(command === 'stop' ? graceMs : 0);
     const stateDir = stateDirIn(this.workspace.folder, name);

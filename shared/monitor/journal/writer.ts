@@ -12,6 +12,7 @@ import { type HistoryEvent, isNote } from '../../runtime/history.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import { type ConsoleEvent, toRecord } from '../frames/records.ts';
 import type { LockFacts, LockSettings } from '../lock/facts.ts';
+import { isInOutline } from '../resume/outline.ts';
 import { ChangeCutter } from './changes.ts';
 import { CloseUpCutter } from './close-ups.ts';
 import { ConvergenceCutter } from './convergences.ts';
@@ -40,6 +41,7 @@ export class JournalWriter {
   readonly #crowds: CrowdCutter;
   readonly #cutters: readonly Cutter[];
   #nextStepUs = 0;
+  #isContinued = false;
 
   constructor(nodes: readonly JournalNode[], lock: LockSettings, clocks: ConfiguredClocks) {
     const past = new RecentPast(nodes, lock, clocks);
@@ -71,6 +73,11 @@ export class JournalWriter {
     return this.#past.journal;
   }
 
+  /** The algorithms of the newest switch, or those with which the cluster started. */
+  get setup(): SetupView | null {
+    return this.#past.setup;
+  }
+
   /** No event has the algorithms with which the cluster started. Call this as soon as they are known. */
   assumeSetup(setup: SetupView | null): void {
     this.#past.setup ??= setup;
@@ -81,6 +88,17 @@ export class JournalWriter {
     this.#past.sinceUs = atUs;
   }
 
+  /**
+   * For a history that is complete from `atUs` on, and has its outline before. `nodes` have run in that earlier time,
+   * whose episodes have the numbers up to `lastEpisodeId`.
+   */
+  continueAt(atUs: number, nodes: readonly number[], lastEpisodeId: number): void {
+    this.beginAt(atUs);
+    this.#isContinued = true;
+    this.#convergences.continueWith(nodes);
+    for (let id = 0; id < lastEpisodeId; ) id = this.#past.nextEpisodeId();
+  }
+
   observe(event: HistoryEvent): void {
     if (isNote(event.kind) && notedState(event) === undefined) {
       this.#recordCommand(toRecord(event));
@@ -88,7 +106,8 @@ export class JournalWriter {
     }
     this.#pass(event.trueUs - 1);
     this.#past.add(event);
-    if (event.trueUs >= this.#past.sinceUs) for (const cutter of this.#cutters) cutter.observe?.(event);
+    const isComplete = event.trueUs >= this.#past.sinceUs || (this.#isContinued && isInOutline(event));
+    if (isComplete) for (const cutter of this.#cutters) cutter.observe?.(event);
     else this.#convergences.observe(event);
     this.lockFacts.addEvent(event);
   }

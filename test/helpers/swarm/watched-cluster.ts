@@ -204,11 +204,11 @@ export class WatchedCluster {
     this.boxes.get(id).hiddenUntil = this.sim.now() + Math.round(seconds * 1e6);
   }
 
-  startConsole() {
+  startConsole(runs) {
     this.console?.kill();
     const { clocks, election, mutex, faults } = this.checked;
     const origin = { release, config: scenarioConfigOf(this.scenario) };
-    const monitor = new Monitor(this.nodes, 'docker', clocks, election, mutex ?? undefined, { faults, origin });
+    const monitor = new Monitor(this.nodes, 'docker', clocks, election, mutex ?? undefined, { faults, origin, runs });
     const program = new Program(this.sim);
     const nowUs = () => this.sim.now();
     let decode;

@@ -24,9 +24,9 @@ import { type ClusterFlags, openCluster } from '../../client/open.ts';
 import { Failure, usageFailure } from '../../failure.ts';
 import { fileKinds } from '../../file-kinds.ts';
 import { type LongTask, runLongTask } from '../../long-task.ts';
-import { parseDurationOption } from '../../options.ts';
+import { integerIn, parseDurationOption } from '../../options.ts';
 import { openOutput, printLines, refuseToOverwrite } from '../../output.ts';
-import { exportRun } from '../../run-export.ts';
+import { exportRun, type RunFlags } from '../../run-export.ts';
 import { commonSpan, withCommands } from '../../runner/collected-history.ts';
 import { loadHistory } from '../../runner/history-file.ts';
 import {
@@ -51,7 +51,7 @@ type EventFormatName = Exclude<FormatName, 'report' | 'offsets'>;
 const formatNames: readonly FormatName[] = [...wholeNames, ...exportFormatNames];
 const isWhole = (name: FormatName): name is keyof typeof wholeFormats => name in wholeFormats;
 
-interface Flags extends ClusterFlags, Readonly<Partial<Record<FormatName, boolean>>> {
+interface Flags extends RunFlags, Readonly<Partial<Record<FormatName, boolean>>> {
   readonly from?: Duration;
   readonly until?: Duration;
   readonly messages?: MessageFilter;
@@ -69,6 +69,7 @@ interface Source {
 const examples = `
 Examples:
   npx lockstep export --report --to report.html           the running cluster
+  npx lockstep export --report --previous --to old.html   its run before this one
   npx lockstep export --shiviz --to run.log
   npx lockstep export --jsonl --to history.jsonl
   npx lockstep run member-returns --history history.jsonl
@@ -112,6 +113,15 @@ export function registerExport(program: Command): void {
       )
         .argParser(parseMessageFilter)
         .conflicts(wholeNames),
+    )
+    .addOption(
+      new Option(
+        '--previous [count]',
+        'with --report or --offsets: the run before this one, or the one that many runs back',
+      )
+        .preset('1')
+        .argParser(integerIn(1, 1_000))
+        .conflicts(['jsonl', ...exportFormatNames]),
     );
   addClusterOptions(exportCommand)
     .option('--to <file>', 'write to this file (default: standard output)')
@@ -119,6 +129,8 @@ export function registerExport(program: Command): void {
       const format = formatNames.find((name) => flags[name] === true);
       if (format === undefined)
         return command.error(`choose a format: ${formatNames.map((name) => `--${name}`).join(', ')}`);
+      if (path !== undefined && flags.previous !== undefined)
+        return command.error('--previous is for the running cluster, so it cannot be used with a file');
       const inputs = path === undefined ? [] : [path === '-' ? 0 : path];
       const kind = fileKinds[format === 'jsonl' ? 'history' : format];
       const output = flags.to === undefined ? undefined : openOutput(flags.to, kind, { inputs });

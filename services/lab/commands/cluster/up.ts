@@ -16,6 +16,7 @@ import {
   validateProgramPart,
 } from '../../../common/config/program.ts';
 import { defaultMutex, mutexChoices, readVariables, settingOf } from '../../../common/config/variables.ts';
+import { runsFolderOf } from '../../client/run-file.ts';
 import { cannotStart, exitCodes, usageFailure } from '../../failure.ts';
 import { onInterrupt } from '../../interrupts.ts';
 import { adaptCommands } from '../../invocation.ts';
@@ -171,6 +172,7 @@ async function up({
     ...settings,
     nodes: hosts === undefined ? members : assignToHosts(members, hosts),
     ports,
+    runsDir: runsFolderOf(ports.console),
     // SETTLE_MS delays the first clock correction, so that the user has time to see the initial clock offsets.
     env: {
       SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000',

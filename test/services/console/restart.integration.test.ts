@@ -1,0 +1,82 @@
+/** The record of a run under `lockstep up`, through a restart of the console and one of the whole cluster. */
+import { readdirSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, it } from 'vitest';
+import { fetchJournal } from '../../../services/lab/client/console-client.ts';
+import { runLockstep, up } from '../../helpers/integration/lab/command-line.ts';
+import { hasFileModes } from '../../helpers/platform.ts';
+import { temporaryFolder } from '../../helpers/run-command.ts';
+
+const headingsIn = (html) => [...html.matchAll(/<h2>(\d+\. .*?)<\/h2>/g)].map(([, text]) => text);
+
+it('continues the run after a restart of the console, and exports it after one of the cluster', async () => {
+  const folder = temporaryFolder();
+  const env = { TMPDIR: folder, TEMP: folder, SETTLE_MS: '0' };
+  const first = await up([], env);
+  const lockstep = async (...args) => {
+    const { out, err } = await runLockstep(args, env);
+    expect(err).toBe('');
+    return out;
+  };
+  const until = (matches) => expect.poll(async () => matches((await fetchJournal(first)).journal)).toBeTruthy();
+  const isLedBy = (id) => (journal) =>
+    journal.lastAt('election')?.isOver && `${journal.lastAt('election').winners}` === `${id}`;
+  const oneLeader = ({ verdicts }) => verdicts.find(({ rule }) => rule === 'election.one-leader');
+
+  await until((journal) => isLedBy(5)(journal) && journal.lastAt('convergence').togetherUs !== null);
+  await lockstep('kill', 'master');
+  await until(isLedBy(4));
+  await lockstep('restart', 'master');
+  await until(isLedBy(5));
+  await lockstep('partition', 'kmc,mit/tapmi,sols,master');
+  await first.until((state) => oneLeader(state).isViolated);
+  // The next console sends the partition to the nodes again.
+  await lockstep('restart', 'console');
+  await until(({ run }) => run?.gaps.length === 1);
+  await first.until(({ faults, nodes }) => faults.length === 1 && nodes.every(({ up }) => up));
+  await lockstep('heal');
+  await until((journal) => journal.lastAt('partition').isOver);
+  await lockstep('kill', 'kmc');
+  await until(({ changes }) => changes.some(({ kind, nodes }) => kind === 'crashed' && nodes.includes(1)));
+  const { journal: before } = await fetchJournal(first);
+  const violation = oneLeader(await first.state());
+  expect((await runLockstep(['export', '--report', '--previous'], env)).err).toContain('no earlier run');
+
+  await lockstep('restart', 'console');
+  await first.until(({ verdicts }) => verdicts.some(({ rule, isViolated }) => rule === violation.rule && isViolated));
+  await lockstep('restart', 'kmc');
+  await until(({ changes }) => changes.some(({ kind, nodes }) => kind === 'restarted' && nodes.includes(1)));
+  const { journal: after } = await fetchJournal(first);
+  expect(after.run).toEqual({ id: before.run.id, gaps: [...before.run.gaps, expect.anything()] });
+  const kinds = after.changes.map(({ kind }) => kind);
+  expect(kinds.filter((kind) => ['partitioned', 'healed'].includes(kind))).toEqual(['partitioned', 'healed']);
+  expect(after.episodes).toEqual(expect.arrayContaining(before.episodes.filter(({ isOver }) => isOver)));
+  const listStarts = (entries) => entries.map(({ kind, fromUs }) => `${kind} ${fromUs}`);
+  for (const list of ['episodes', 'changes']) {
+    const old = after[list].filter(({ fromUs }) => fromUs <= before[list].at(-1).fromUs);
+    expect(listStarts(old)).toEqual(listStarts(before[list]));
+  }
+  expect(after.lastAt('convergence', before.episodes[0].toUs).togetherUs).toBe(
+    before.lastAt('convergence', before.episodes[0].toUs).togetherUs,
+  );
+  expect(oneLeader(JSON.parse(await lockstep('status', '--json')))).toMatchObject({
+    verdict: violation.verdict,
+    finding: violation.finding,
+  });
+  const report = await lockstep('export', '--report');
+  expect(report).toContain('The console did not run for');
+  expect(report).not.toContain('The recording began after');
+
+  first.signal('SIGINT');
+  await first.finished;
+  const second = await up([], env);
+  await second.until(({ leader }) => leader === 'master');
+  const elections = (html) => headingsIn(html).filter((heading) => heading.includes('Election'));
+  const previous = elections(await lockstep('export', '--report', '--previous'));
+  expect(previous.slice(0, elections(report).length)).toEqual(elections(report));
+  expect(previous.length).toBeGreaterThanOrEqual(4);
+  await expect.poll(async () => (await fetchJournal(second)).journal.run?.gaps).toEqual([]);
+  const runs = join(dirname(first.folder), 'runs-0');
+  await expect.poll(() => readdirSync(runs).filter((name) => name.endsWith('.jsonl'))).toHaveLength(2);
+  if (hasFileModes) expect(statSync(runs).mode & 0o777).toBe(0o700);
+}, 180_000);
