@@ -22,7 +22,7 @@ export function stream(seed: number, ...labels: readonly (string | number)[]): R
  * FNV-1a, followed by the finaliser of MurmurHash3. Without the finaliser, labels that differ in one character give
  * seeds that differ in few bits, and the first numbers of their streams are correlated.
  */
-function hash(text: string): number {
+export function hash(text: string): number {
   let h = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);

@@ -1,7 +1,7 @@
 /** What a release stored and saved of a student's work on the lab sheet opens. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { readNote } from '../../services/web/data/storage/notes.ts';
+import { notesOf } from '../../services/web/data/storage/notes.ts';
 import { createRemembered, withoutEmptyFields } from '../../services/web/views/exercises/saved-work/remembered.ts';
 import { readWorkZip } from '../../services/web/views/exercises/saved-work/zip-reader.ts';
 import {
@@ -38,6 +38,9 @@ it.each(releasedFiles('*/lab-record/*.zip'))('%s has the programs of its browser
 });
 
 it.each(releasedFiles('*/report-notes.json'))('%s has its note', (name) => {
-  const { tab } = pageOn(storageOf(), storageOf(new Map([['lockstep.notes', readReleased(name)]])));
-  expect(readNote(tab, { kind: 'election', fromUs: 6_880_000 })).toBe('sols has the highest id.');
+  const stored = storageOf(new Map([['lockstep.notes', readReleased(name)]]));
+  const isInTab = readReleasedJson(name).version === 1;
+  const notes = notesOf(isInTab ? pageOn(storageOf(), stored) : pageOn(stored), 'sample');
+  expect(notes.noteOf({ kind: 'election', fromUs: 6_880_000 })).toBe('sols has the highest id.');
+  expect(notes.isLeftOut({ kind: 'crash', fromUs: 6_000_000, node: 5 })).toBe(!isInTab);
 });

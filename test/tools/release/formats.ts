@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { parse } from 'yaml';
+import { versionOf } from '../../../services/console/runs/format.ts';
 import { parseState, serializeState } from '../../../services/node/state-format.ts';
 import { prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
 import { resultOf } from '../../../services/web/data/simulation/experiment/result.ts';
@@ -12,7 +13,7 @@ import {
   writeSavedRun,
 } from '../../../services/web/data/simulation/experiment/shared-run.ts';
 import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
-import { writeNote } from '../../../services/web/data/storage/notes.ts';
+import { notesOf } from '../../../services/web/data/storage/notes.ts';
 import { openFolder } from '../../../services/web/views/editor/assignment/opened.ts';
 import { encodeAssignment } from '../../../services/web/views/editor/assignment/url.ts';
 import { zipWork } from '../../../services/web/views/exercises/stored-work.ts';
@@ -20,6 +21,7 @@ import { sheetTasks } from '../../../shared/teaching/exercises/examples.ts';
 import { formatExerciseUrl } from '../../../shared/teaching/exercises/url.ts';
 import { hashFiles, readReleased } from '../../helpers/released-files.ts';
 import { lockstep } from '../../helpers/run-command.ts';
+import { watchWithRestarts } from '../../helpers/swarm/restarted-console.ts';
 import { browserOn } from '../../helpers/unit/saved-work.ts';
 import { pageOn, storageOf } from '../../helpers/unit/storage.ts';
 
@@ -102,9 +104,22 @@ async function writeWork(): Promise<Files> {
 }
 
 async function writeNotes(): Promise<Files> {
-  const { tab } = pageOn(storageOf());
-  writeNote(tab, { kind: 'election', fromUs: 6_880_000 }, 'sols has the highest id.');
-  return { 'report-notes.json': `${tab.read('lockstep.notes')}\n` };
+  const page = pageOn(storageOf());
+  const notes = notesOf(page, 'sample');
+  notes.writeNote({ kind: 'election', fromUs: 6_880_000 }, 'sols has the highest id.');
+  notes.include({ kind: 'crash', fromUs: 6_000_000, node: 5 }, false);
+  return { 'report-notes.json': `${page.browser.read('lockstep.notes')}\n` };
+}
+
+/** master and sols crash, the console restarts, and master returns. */
+async function writeStoredRun(scratch: string): Promise<Files> {
+  const lines = [
+    [6, 'kill', 5],
+    [9, 'kill', 4],
+    [15, 'start', 5],
+  ];
+  const { file } = await watchWithRestarts({ folder: scratch, lines, gaps: [[12, 13]], endS: 20 });
+  return { 'stored-run.jsonl': readFileSync(file) };
 }
 
 function readWorkVersion(zip: Buffer): number {
@@ -153,5 +168,6 @@ export const formats: readonly StoredFormat[] = [
     write: writeWork,
   },
   { name: 'notes of a report', pattern: 'report-notes.json', versionOf: readMarker, write: writeNotes },
+  { name: 'stored run', pattern: 'stored-run*.jsonl', versionOf: (content) => versionOf(`${content}`), write: writeStoredRun },
   { name: 'saved work', pattern: 'lab-record/*.zip', versionOf: readWorkVersion, write: writeWork },
 ];

@@ -2,6 +2,7 @@
 
 import type { TermGuard } from '../../../../shared/monitor/commands/refusals.ts';
 import type { ConsoleEvent, HistoryResponse } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { RunSummary } from '../../../../shared/monitor/frames/stored-runs.ts';
 import type { HistoryHeader } from '../../../../shared/simulation/formats/history.ts';
 import type { RunInfo } from '../../../../shared/simulation/formats/run-record.ts';
 import { takeToken } from './token.ts';
@@ -49,6 +50,8 @@ export const simulatorApi: {
   canContinue?: (endUs: number) => boolean;
   /** Whether a run that ends at `endUs` may be made longer. */
   canExtend?: (endUs: number) => boolean;
+  /** Returns a text that stays the same when the run is edited or extended, and that differs for another run. */
+  identify?: () => string;
   /** Makes the run a minute longer, and plays on. */
   extend?: () => void;
 } = {};
@@ -67,9 +70,24 @@ export async function fetchHistorySpan(fromUs: number, toUs: number): Promise<Fe
 const fetchFromWorker = async (fromUs: number, toUs: number): Promise<FetchedHistory> =>
   simulatorApi.history?.(fromUs, toUs) ?? { events: [], header: {} };
 
-async function fetchFromConsole(fromUs: number, toUs: number): Promise<FetchedHistory> {
+/** `what` names the data in an error. */
+async function request(path: string, what: string): Promise<Response> {
   const token = takeToken();
   const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
+  const response = await fetch(path, { headers }).catch(() => undefined);
+  if (response === undefined) throw new Error(`only the console has ${what}, and it is not responding`);
+  if (!response.ok) throw new Error(`the console responded with status ${response.status}`);
+  return response;
+}
+
+/** Newest first. */
+export const fetchEarlierRuns = async (): Promise<readonly RunSummary[]> =>
+  (await request('api/runs', 'the earlier runs')).json();
+
+export const fetchEarlierRun = async (id: string): Promise<string> =>
+  (await request(`api/journal?${new URLSearchParams({ run: id })}`, 'this run')).text();
+
+async function fetchFromConsole(fromUs: number, toUs: number): Promise<FetchedHistory> {
   const events: ConsoleEvent[] = [];
   let first: HistoryResponse | undefined;
   for (let since = 0; ; ) {
@@ -79,10 +97,7 @@ async function fetchFromConsole(fromUs: number, toUs: number): Promise<FetchedHi
       since: `${since}`,
       limit: `${pageSize}`,
     });
-    const response = await fetch(`api/history?${query}`, { headers }).catch(() => undefined);
-    if (response === undefined) throw new Error('only the console has the events, and it is not responding');
-    if (!response.ok) throw new Error(`the console responded with status ${response.status}`);
-    const page = (await response.json()) as HistoryResponse;
+    const page = (await (await request(`api/history?${query}`, 'the events')).json()) as HistoryResponse;
     events.push(...page.events);
     first ??= page;
     // A short page is not the end: a page of large events has fewer events than requested.

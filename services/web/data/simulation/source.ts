@@ -429,6 +429,10 @@ simulatorApi.extend = () => {
   store.playback.play(endUs, store.playback.speed.peek(), performance.now());
 };
 
+simulatorApi.identify = () => {
+  const { scenario, seed, instead } = experiment.peek();
+  return JSON.stringify(recording.peek() === undefined ? [scenario, seed, instead] : [recording.peek()]);
+};
 simulatorApi.command = sendCommand;
 simulatorApi.addEdit = addEdit;
 

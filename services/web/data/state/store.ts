@@ -15,6 +15,7 @@ import type {
   ServerFrame,
   StateView,
 } from '../../../../shared/monitor/frames/live-frames.ts';
+import type { ClusterJournal } from '../../../../shared/monitor/frames/stored-runs.ts';
 import { type Transition, transitionsBetween } from '../../../../shared/monitor/frames/transitions.ts';
 import { Journal } from '../../../../shared/monitor/journal/journal.ts';
 import { describeTransition } from '../../../../shared/monitor/sentences/transitions.ts';
@@ -64,6 +65,8 @@ export class Store {
   readonly lanes = new Lanes();
   readonly events = new Events();
   readonly journal = new Journal();
+  /** The run of the last console, unless the present one continues it. The console may have failed to store it. */
+  lastRun: ClusterJournal | undefined;
   overdue: readonly Overdue[] = [];
   /**
    * The node that the viewer chose. `selected` is that node. Until the viewer chooses, `selected` is a member that is
@@ -128,6 +131,7 @@ export class Store {
           break;
         case 'journal':
           this.journal.add(frame);
+          if (this.journal.run?.id === this.lastRun?.journal.run?.id) this.lastRun = undefined;
           break;
       }
     });
@@ -136,14 +140,23 @@ export class Store {
   #handleHello(frame: HelloFrame): void {
     const before = this.hello.peek();
     this.hello.value = frame;
-    if (before !== undefined && frame.epoch !== before.epoch)
+    if (before !== undefined && frame.epoch !== before.epoch) {
+      this.#keepRun(before);
       this.#handleNewConsole(frame.world !== 'browser' && Math.abs(frame.wallUs - before.wallUs) < sameClockUs);
+    }
     const now = frame.cluster.map((n) => n.name);
     if (now.join() === this.#names.join()) return;
     this.#names = now;
     this.#follower.value = undefined;
     this.curves.clearBacklog();
     this.snapshots.clear();
+  }
+
+  #keepRun(hello: HelloFrame): void {
+    if (this.journal.run === undefined) return;
+    const journal = Object.assign(new Journal(), this.journal);
+    const setup = this.#latest?.setup ?? null;
+    this.lastRun = { journal, nodes: hello.cluster, runtime: hello.world, wall: hello, setup };
   }
 
   /**

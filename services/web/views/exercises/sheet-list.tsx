@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import { sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
 import { writeRunReport } from '../../../../shared/teaching/report/report.ts';
-import { capturePageRun, choices } from '../report/page-run.ts';
+import { capturePageRun, choicesOf } from '../report/page-run.ts';
 import { ProgramLink, TaskLink } from './link.tsx';
 import { RecordDialog } from './record-dialog.tsx';
 import { writeQuestionEntry } from './record-entries.ts';
@@ -18,7 +18,7 @@ const writers = sheetTasks.map(
 function LabRecord({ onClose }: { readonly onClose: () => void }) {
   const run = useMemo(capturePageRun, []);
   const hasReport = useSignal(false);
-  const writeMore = () => (run && hasReport.value ? [writeRunReport(run, choices)] : []);
+  const writeMore = () => (run && hasReport.value ? [writeRunReport(run, choicesOf(run))] : []);
   return (
     <RecordDialog writers={writers} usesSheet assignments={sheetAssignments} writeMore={writeMore} onClose={onClose}>
       {run && (

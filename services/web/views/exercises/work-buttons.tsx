@@ -10,8 +10,8 @@ import { signature } from '../../components/panels/report-dialog.tsx';
 import { FormDialog } from '../../components/widgets/form-dialog.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { droppedWork } from '../../data/storage/dropped-work.ts';
+import { hasNotes } from '../../data/storage/notes.ts';
 import { storage } from '../../data/storage/storage.ts';
-import { notesKey } from '../../data/storage/stored-data.ts';
 import { hasOtherWork, MissingFiles, OpenDialog } from './open-dialog.tsx';
 import { recoverFileNames } from './saved-work/programs.ts';
 import type { SavedWork } from './saved-work/zip-writer.ts';
@@ -26,7 +26,7 @@ type Status =
 
 const listOwnWork = (): readonly string[] => listWork(collectWork(stores));
 
-const listNotes = (): readonly string[] => (storage.tab.read(notesKey) ? ['the notes of your report'] : []);
+const listNotes = (): readonly string[] => (hasNotes(storage) ? ['the notes of your report'] : []);
 
 async function saveWork(): Promise<void> {
   download(await zipWork(stores), `${nameFile('Lab programs', signature.value)}.zip`, 'application/zip');

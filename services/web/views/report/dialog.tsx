@@ -6,18 +6,16 @@ import type { Episode } from '../../../../shared/monitor/journal/episodes.ts';
 import { drawCloseUps, drawEpisode, drawOffsets } from '../../../../shared/teaching/report/figures.ts';
 import { writeOffsets } from '../../../../shared/teaching/report/offsets.ts';
 import { nameEpisode, reportTitle, writeRunReport } from '../../../../shared/teaching/report/report.ts';
-import type { ReportedRun } from '../../../../shared/teaching/report/run.ts';
 import { download } from '../../components/input/download.ts';
 import { ReportDialog } from '../../components/panels/report-dialog.tsx';
-import { writeNote } from '../../data/storage/notes.ts';
-import { storage } from '../../data/storage/storage.ts';
 import { adoptStyles } from '../../styles/adopt.ts';
 import { isReportOpen } from './open-report.ts';
-import { capturePageRun, choices, include } from './page-run.ts';
+import { choicesOf, type PageRun } from './page-run.ts';
+import { RunChooser, useRunChoice } from './run-chooser.tsx';
 
 adoptStyles(`
 .ask:has(.report-parts) { width: min(92vw, 54em); }
-.report-parts { max-height: max(12em, 100vh - 24em); overflow-y: auto; border-block: 1px solid var(--edge); }
+.report-parts { max-height: max(12em, 100vh - 27em); overflow-y: auto; border-block: 1px solid var(--edge); }
 .report-parts > div { display: grid; grid-template-columns: 2em minmax(0, 1fr); align-items: baseline; padding: 4px; }
 .report-parts details { grid-column: 2; }
 .report-parts summary { cursor: pointer; }
@@ -38,7 +36,7 @@ function Picture({ svg, name }: { readonly svg: string; readonly name: string })
 
 interface EpisodeProps {
   readonly episode: Episode;
-  readonly run: ReportedRun;
+  readonly run: PageRun;
 }
 
 function EpisodeDetails({ episode, run }: EpisodeProps) {
@@ -49,8 +47,8 @@ function EpisodeDetails({ episode, run }: EpisodeProps) {
         rows={3}
         aria-label="Your note"
         placeholder="Your note"
-        value={choices.noteOf(episode)}
-        onInput={({ currentTarget }) => writeNote(storage.tab, episode, currentTarget.value)}
+        value={choicesOf(run).noteOf(episode)}
+        onInput={({ currentTarget }) => choicesOf(run).writeNote(episode, currentTarget.value)}
       />
       {figures.map(({ svg }, i) => (
         <Picture key={svg} svg={svg} name={`${episode.kind}-${episode.id}${i === 0 ? '' : `-${i + 1}`}`} />
@@ -61,15 +59,15 @@ function EpisodeDetails({ episode, run }: EpisodeProps) {
 
 /** Its pictures are drawn only when it is opened, because a run may have hundreds. */
 function EpisodeRow({ episode, run }: EpisodeProps) {
-  const isOpen = useSignal(untracked(() => choices.noteOf(episode) !== ''));
+  const isOpen = useSignal(untracked(() => choicesOf(run).noteOf(episode) !== ''));
   const name = `${formatElapsed(episode.fromUs - run.startUs, 0)}. ${nameEpisode(episode, run)}`;
   return (
     <div>
       <input
         type="checkbox"
         aria-label={`Include ${name}`}
-        checked={!choices.isLeftOut(episode)}
-        onChange={({ currentTarget }) => include(episode, currentTarget.checked)}
+        checked={!choicesOf(run).isLeftOut(episode)}
+        onChange={({ currentTarget }) => choicesOf(run).include(episode, currentTarget.checked)}
       />
       <details open={isOpen.value} onToggle={({ currentTarget }) => (isOpen.value = currentTarget.open)}>
         <summary>{name}</summary>
@@ -79,7 +77,7 @@ function EpisodeRow({ episode, run }: EpisodeProps) {
   );
 }
 
-function Parts({ run }: { readonly run: ReportedRun }) {
+function Parts({ run }: { readonly run: PageRun }) {
   const svg = useMemo(() => drawOffsets(run)?.svg, [run]);
   const closeUps = useMemo(() => drawCloseUps(run), [run]);
   return (
@@ -114,17 +112,19 @@ function Parts({ run }: { readonly run: ReportedRun }) {
 }
 
 function OpenReport() {
-  const run = useMemo(capturePageRun, []);
+  const choice = useRunChoice();
+  const { run, status } = choice;
   return (
     <ReportDialog
       heading={reportTitle}
-      write={run && (() => [writeRunReport(run, choices)])}
+      write={run && (() => [writeRunReport(run, choicesOf(run))])}
       onClose={() => (isReportOpen.value = false)}
     >
-      <p class="soft">
-        {run ? 'Click a line to write a note, or to save its picture or numbers.' : 'Nothing has happened yet.'}
+      <RunChooser {...choice} />
+      <p class="soft" role="status">
+        {run ? 'Click a line to write a note, or to save its picture or numbers.' : status}
       </p>
-      {run && <Parts run={run} />}
+      {run && <Parts key={run.id} run={run} />}
     </ReportDialog>
   );
 }

@@ -1,16 +1,20 @@
 /** The run that the page has, and what the student has chosen for its report. */
-import { signal } from '@preact/signals';
-import type { Episode } from '../../../../shared/monitor/journal/episodes.ts';
-import type { Choices } from '../../../../shared/teaching/report/report.ts';
+import { hash } from '../../../../shared/core/random.ts';
 import { captureRun, type ReportedRun } from '../../../../shared/teaching/report/run.ts';
+import { simulatorApi } from '../../data/connection/api.ts';
 import { recording } from '../../data/playback/run-progress.ts';
 import { store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
-import { keyOf, readNote } from '../../data/storage/notes.ts';
+import { notesOf, type RunNotes } from '../../data/storage/notes.ts';
 import { storage } from '../../data/storage/storage.ts';
 
+export interface PageRun extends ReportedRun {
+  /** The student's notes are stored under this name. */
+  readonly id: string;
+}
+
 /** Returns `undefined` if nothing has happened yet. */
-export function capturePageRun(): ReportedRun | undefined {
+export function capturePageRun(): PageRun | undefined {
   const hello = store.hello.peek();
   if (hello === undefined) return undefined;
   const isRecording = recording.peek() !== undefined;
@@ -25,16 +29,8 @@ export function capturePageRun(): ReportedRun | undefined {
   // A simulation is computed ahead of what the student has watched.
   const untilUs = isSimulated && !isRecording ? store.playback.live(performance.now()) : undefined;
   const run = captureRun(store.journal, cluster, untilUs);
-  return run.endUs > run.startUs ? run : undefined;
+  const id = store.journal.run?.id ?? `simulated-${hash(simulatorApi.identify?.() ?? '')}`;
+  return run.endUs > run.startUs ? { ...run, id } : undefined;
 }
 
-const leftOut = signal<Readonly<Record<string, boolean>>>({});
-
-export const choices: Choices = {
-  isLeftOut: (episode) => leftOut.value[keyOf(episode)] === true,
-  noteOf: (episode) => readNote(storage.tab, episode),
-};
-
-export function include(episode: Episode, isIncluded: boolean): void {
-  leftOut.value = { ...leftOut.peek(), [keyOf(episode)]: !isIncluded };
-}
+export const choicesOf = ({ id }: PageRun): RunNotes => notesOf(storage, id);

@@ -1,0 +1,88 @@
+/** A student's run and notes survive a killed console, a closed tab, and a restart of the whole cluster. */
+import { once } from 'node:events';
+import { expect, onTestFinished, test } from 'vitest';
+import { fetchJournal } from '../../services/lab/client/console-client.ts';
+import { openPage, startChromium } from '../helpers/browser/chromium.ts';
+import { saveFile, textOf } from '../helpers/browser/lab-record.ts';
+import { eventually, json, start } from '../helpers/e2e/cluster.ts';
+
+const winnersIn = (html: string): readonly string[] =>
+  [...html.matchAll(/<h2>\d+\. Election[^<]*?(\w+) won/g)].map(([, name]) => name);
+
+test('the first run’s report has all its elections and the note', { timeout: 900_000 }, async () => {
+  const { here, end } = await start();
+  onTestFinished(end);
+  const attached = here.spawnCompose('up', '--no-build', '--no-recreate');
+  attached.stdout.resume();
+  onTestFinished(() => void attached.kill());
+  const browser = await startChromium();
+  onTestFinished(() => browser.close());
+  const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
+  context.setDefaultTimeout(90_000);
+  const { page } = await openPage(context, {});
+  const readJournal = async () => (await fetchJournal({ consoleUrl: here.console })).journal;
+  const untilWon = (id: number) =>
+    eventually(
+      `node ${id} has won`,
+      90_000,
+      async () => (await readJournal()).lastAt('election'),
+      (election) => election?.isOver && `${election.winners}` === `${id}`,
+    );
+  const openReport = async (tab) => {
+    await tab.getByRole('button', { name: 'Save a report' }).click();
+    return tab.getByRole('dialog');
+  };
+
+  await page.goto(here.console);
+  await untilWon(5);
+  await here.compose('kill', 'master');
+  await untilWon(4);
+  await here.compose('kill', 'sols');
+  await untilWon(3);
+  await page.getByRole('heading', { name: /tapmi won/ }).waitFor();
+  const dialog = await openReport(page);
+  await dialog.getByText(/Election.*sols won/).click();
+  await dialog.getByLabel('Your note').fill('sols had the highest id.');
+  await dialog.getByLabel(/Clocks/).first().uncheck();
+  await dialog.getByRole('button', { name: 'Close' }).click();
+
+  await here.compose('kill', 'console');
+  await page.getByText('Lockstep is not responding').waitFor();
+  // `compose start` would also run the job that writes the key.
+  await here.docker('start', `${here.project}-console-1`);
+  await eventually('the run goes on', 90_000, readJournal, ({ run }) => run?.gaps.length === 1);
+  await here.compose('kill', 'tapmi');
+  await untilWon(2);
+  await page.getByRole('heading', { name: /mit won/ }).waitFor();
+  await openReport(page);
+  const whole = `${(await saveFile(page, 'Save without a name')).bytes}`;
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  const winners = winnersIn(whole);
+  expect(winners.slice(-4)).toEqual(['master', 'sols', 'tapmi', 'mit']);
+  await page.goto(`${here.console}/#view=history`);
+  await page.getByText('The console did not run for').waitFor();
+  await page.close();
+
+  attached.kill('SIGINT');
+  await once(attached, 'close');
+  expect(await here.compose('ps', '--quiet')).toBe('');
+  await here.compose('up', '--detach', '--no-build');
+  await untilWon(5);
+  expect((await readJournal()).run.gaps).toEqual([]);
+  const { page: next, errors } = await openPage(context, {});
+  await next.goto(here.console);
+  await (await openReport(next)).getByLabel('Run').selectOption({ index: 1 });
+  await next.getByRole('dialog').getByText(/Election.*mit won/).first().waitFor();
+  const saved = `${(await saveFile(next, 'Save without a name')).bytes}`;
+  // The members stop one after another, so Ctrl-C may cause a further election.
+  expect(winnersIn(saved).slice(0, winners.length)).toEqual(winners);
+  expect(textOf(saved)).toMatch(/left out 1 of.*The console did not run for.*sols won.*My note: sols had the highest id\./s);
+  const exported = await here.compose('run', '--rm', '--no-deps', '-T', 'lockstep', 'export', '--report', '--previous');
+  expect(winnersIn(exported)).toEqual(winnersIn(saved));
+  expect(errors).toEqual([]);
+
+  await here.compose('down', '--volumes', '--timeout', '2');
+  await here.compose('up', '--detach', '--no-build');
+  await untilWon(5);
+  expect(await json(`${here.console}/api/runs`)).toEqual([]);
+});
