@@ -63,10 +63,8 @@ const bugs = stat({
   description:
     'The number of invariants that were violated although all their assumptions held. A violation that a fault explains is not counted.',
   queries: [{ expr: 'sum(lockstep_rule_verdict{verdict="bug"})', legend: 'bugs' }],
-  colours: [
-    [0, 'green'],
-    [1, 'red'],
-  ],
+  // Zero is not green, because a cluster that does not run finds no bug either.
+  colours: [[1, 'red']],
 });
 
 const status = timeline({

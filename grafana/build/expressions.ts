@@ -88,8 +88,8 @@ export function notRunning(matchers: string): string {
 /**
  * The verdict on each invariant as a number. All series of an invariant are 0 until the invariant has been checked. The
  * query returns no value for that time, so the panel shows a gap and not `holds`. An expected violation that is over has
- * the number after the last verdict's. Berkeley's invariants have no value while another algorithm runs, unless they
- * found a bug.
+ * the number after the last verdict's. Unless it has found a bug, no invariant has a value while no member runs, and
+ * none of Berkeley's while another algorithm does.
  */
 export function verdictsOn(invariants: string): string {
   const verdicts = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
@@ -100,5 +100,8 @@ export function verdictsOn(invariants: string): string {
   const isOver = 'lockstep_rule_verdict{verdict="expected-violation"} * on (rule) (1 - lockstep_rule_violated)';
   const step = verdicts.length - verdicts.indexOf('expected-violation');
   const unused = `lockstep_rule_verdict{rule=~"berkeley[.].+",verdict="bug"} == 0 unless on () lockstep_console_clock_correction{algorithm="berkeley"}`;
-  return `(${verdict} + on (rule) (${step} * ${isOver})) and on (rule) (lockstep_rule_verdict == 1) unless on (rule) (${unused})`;
+  // This metric is NaN while no member runs.
+  const correction = 'lockstep_console_clock_correction';
+  const idle = `lockstep_rule_verdict{verdict="bug"} == 0 and on () (${correction} unless on () ${correction} >= 0)`;
+  return `(${verdict} + on (rule) (${step} * ${isOver})) and on (rule) (lockstep_rule_verdict == 1) unless on (rule) (${unused}) unless on (rule) (${idle})`;
 }

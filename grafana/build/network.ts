@@ -23,10 +23,7 @@ const faults = stat({
       legend: '{{kind}}',
     },
   ],
-  colours: [
-    [0, 'green'],
-    [1, 'orange'],
-  ],
+  colours: [[1, 'orange']],
   shows: 'name',
 });
 
@@ -42,10 +39,7 @@ const loss = stat({
   ],
   unit: 'percentunit',
   decimals: 0,
-  colours: [
-    [0, 'green'],
-    [0.005, 'orange'],
-  ],
+  colours: [[0.005, 'orange']],
 });
 
 /** The largest number of unreachable members that has a state of its own: the most in a cluster of ten. */

@@ -229,6 +229,14 @@ describe('colours', () => {
     expect(new Set(colours)).toEqual(new Set(['text', 'orange']));
   });
 
+  test('a figure that stays zero while no member runs is not green', () => {
+    const green = ofType('stat').filter(([, { fieldConfig }]) =>
+      fieldConfig.defaults.thresholds.steps.some(({ color }) => color === 'green'),
+    );
+    // The first then names the members, and the second has no value, because it reads the members' own metrics.
+    expect([...new Set(green.map(([, { title }]) => title))].toSorted()).toEqual(['Not running', 'Waiting']);
+  });
+
   test('of the past, only a bug and a node that does not run are red, as in the web UI', () => {
     for (const { type, title, fieldConfig } of panels.filter(({ type }) => type !== 'stat')) {
       const red = JSON.stringify(fieldConfig).match(/(?:"text":"[^"]+",)?"\w+":"(?:\w+-)*red"/g) ?? [];

@@ -273,6 +273,19 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     expect(checkResults(verdictsOn('berkeley[.].+'), scrapes, expected)).toBe('ok');
   });
 
+  test('shows no verdict while no member runs, unless it is a bug', () => {
+    const scrapes = {
+      'lockstep_console_clock_correction{algorithm="berkeley"}': `1x9 ${'NaN '.repeat(20).trim()}`,
+      'lockstep_rule_violated{rule="a"}': '0x30',
+      'lockstep_rule_verdict{rule="a",verdict="holds"}': '1x19 0x10',
+      'lockstep_rule_verdict{rule="a",verdict="bug"}': '0x19 1x10',
+    };
+    for (const verdict of ['at-risk', 'expected-violation', 'inconclusive'])
+      scrapes[`lockstep_rule_verdict{rule="a",verdict="${verdict}"}`] = '0x30';
+    const expected = { '5s': { '{rule="a"}': 0 }, '15s': {}, '25s': { '{rule="a"}': 3 } };
+    expect(checkResults(verdictsOn('a'), scrapes, expected)).toBe('ok');
+  });
+
   describe('the home dashboard', () => {
     const graph = 'Clock offset from true time (above zero: ahead)';
     const timeline = 'Which algorithm ran, who led, and who was not running';
