@@ -2,7 +2,13 @@
 import type { NodeState } from '../../../shared/core/node-state.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
-import { describeFaults, describeWaiting, explainWaits, type Waits } from '../../../shared/monitor/frames/waits.ts';
+import {
+  describeFaults,
+  describeTransit,
+  describeWaiting,
+  explainWaits,
+  type Waits,
+} from '../../../shared/monitor/frames/waits.ts';
 import { firstSetupOf, type RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
 import { findWaits } from '../../../shared/monitor/lock/find-waits.ts';
 import { castOf } from '../../../shared/monitor/steps/cast.ts';
@@ -39,6 +45,22 @@ export function listHolders({ scenario }: RunStart, { writer }: RunJournal): rea
   return holders.map(({ id }) => id).map(castOf(scenario.nodes).nameOf);
 }
 
+/** The sender and the receiver of a message that is on its way between two members that wait for each other. */
+export function findTransit(
+  { scenario }: RunStart,
+  { writer }: RunJournal,
+  { waits, linkFaults }: Waits,
+): readonly [from: string, to: string] | undefined {
+  // A message that a fault has lost would look the same.
+  if (linkFaults.length > 0) return undefined;
+  const { nameOf } = castOf(scenario.nodes);
+  const awaits = (node: string, peer: string): boolean =>
+    waits.some((one) => one.node === node && one.from.includes(peer));
+  return [...writer.lockFacts.members.values()]
+    .flatMap(({ id, inTransit }) => [...inTransit.keys()].map((to) => [nameOf(id), nameOf(to)] as const))
+    .find(([from, to]) => from !== to && awaits(from, to) && awaits(to, from));
+}
+
 /** Who is inside and who waits at the end of the run, and why. Empty if nobody is or does. */
 export function explainLastWaits(run: RunStart, journal: RunJournal): string {
   const waits = findLastWaits(run, journal);
@@ -46,7 +68,9 @@ export function explainLastWaits(run: RunStart, journal: RunJournal): string {
   const holders = listHolders(run, journal);
   const inside = holders.length === 0 ? '' : `${formatAll(holders)} ${holders.length === 1 ? 'is' : 'are'} inside.`;
   const isWanted = [...journal.writer.lockFacts.members.values()].some((one) => one.phase === 'wanted' && !one.isDown);
-  const queue = isWanted ? [describeWaiting(waits), describeFaults(waits)] : [];
+  const queue = isWanted
+    ? [describeWaiting(waits), describeTransit(findTransit(run, journal, waits)), describeFaults(waits)]
+    : [];
   const parts = [inside, ...(waits.obstacle === null ? queue : explainWaits(waits))].filter((part) => part !== '');
   return parts.length === 0 ? '' : `At the end: ${parts.join(' ')}`;
 }

@@ -84,6 +84,9 @@ export function describeWaiting({ waits = [], otherWaits = [] }: Partial<Waits>)
   return clauses.length === 0 ? '' : `${clauses.join('; ')}.`;
 }
 
+export const describeTransit = (link: readonly [from: string, to: string] | undefined): string =>
+  link === undefined ? '' : `A message from ${link[0]} to ${link[1]} is still on its way.`;
+
 /** The nodes that the lock needs, and that do not run. */
 export const absentNodesOf = (obstacle: ObstacleView | null | undefined): readonly string[] =>
   obstacle != null && 'nodes' in obstacle ? obstacle.nodes : [];
@@ -93,6 +96,14 @@ export const waitsFor = (waits: readonly WaitView[], nodes: readonly string[]): 
   waits
     .map((wait) => ({ ...wait, from: wait.from.filter((name) => nodes.includes(name)) }))
     .filter(({ from }) => from.length > 0);
+
+/** The waits for `node`, and those for the grant of a coordinator or arbiter that first needs its RELEASE. */
+export function waitsBehind(waits: readonly WaitView[], node: string): readonly WaitView[] {
+  const direct = waitsFor(waits, [node]);
+  const granters = direct.filter(({ purpose }) => purpose === 'release').map((wait) => wait.node);
+  const grants = waits.filter(({ purpose }) => purpose === 'grant' || purpose === 'lease');
+  return [...direct, ...waitsFor(grants, granters)];
+}
 
 /** What holds the lock up, as a sentence without its full stop. It does not give the state of an absent node. */
 export function describeObstacle(obstacle: ObstacleView, waits: readonly WaitView[]): string {

@@ -1,13 +1,13 @@
 /**
- * Follows each crash of a member until shortly after its restart. The crash becomes an episode when it affects the
- * lock. Its record ends with the first entry after the lock has recovered.
+ * Follows each crash of a member, which becomes an episode when it affects the lock. The episode ends when the lock has
+ * recovered, or at the next fault. If the lock needs the member after that, another episode says that it was still down.
  */
 import type { MutexAlgorithm } from '../../algorithms/locks/config.ts';
 import { locks } from '../../algorithms/locks/index.ts';
 import { notedState } from '../../core/node-state.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { absentNodesOf, waitsFor } from '../frames/waits.ts';
+import { absentNodesOf, type Waits, waitsBehind } from '../frames/waits.ts';
 import { isAboutLock, isGrant, purposeOf } from '../lock/facts.ts';
 import { findWaits } from '../lock/find-waits.ts';
 import type { Crash, LockStep } from './episodes.ts';
@@ -15,20 +15,25 @@ import { entriesBetween, findRecovery, isRecovery, never } from './lock-record.t
 import type { Draft, LockRecorder } from './lock-recorder.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';
 
-/** The lock has recovered this long after the restart, so later steps have another cause. */
-const aftermathUs = 10_000_000;
-/** One crash and its restart have about eight steps. Later ones come from other faults. */
+/** One crash and its restart have about eight steps. Later ones come from faults that were already active. */
 const maxSteps = 12;
 /** The start of a node is reported late, but not after this many entries. */
 const maxEntries = 50;
+
+const stillDown = { how: 'still-down', phase: 'idle', role: 'follower', hadToken: false } as const;
 
 interface Followed {
   readonly head: Omit<Draft<Crash>, 'id' | 'toUs' | 'steps' | 'isOver'> & { readonly algorithm: MutexAlgorithm };
   /** The request that the crash cut short, or else the crash. */
   readonly sinceUs: number;
+  /** The last episode of the same crash. */
+  readonly before?: Followed | undefined;
   steps: readonly LockStep[];
   /** It gets its number when it affects the lock. */
   id?: number;
+  /** The lock goes on. Unless it has recovered, it may still need the member, as when a GRANT goes there. */
+  isOver?: boolean;
+  interruptedUs?: number;
 }
 
 export class CrashCutter implements Cutter {
@@ -45,21 +50,55 @@ export class CrashCutter implements Cutter {
 
   observe(event: HistoryEvent): void {
     const { kind, node, trueUs: atUs } = event;
-    if (kind === 'node.stopped' || notedState(event) === 'down')
+    if (kind === 'node.stopped' || notedState(event) === 'down') {
+      this.#endAtFaults();
       this.#begin(node, atUs, kind === 'node.stopped' && event.how === 'left' ? 'stopped' : 'crashed');
-    else if (this.#crashes.size > 0 && isAboutLock(event)) {
+    } else if (this.#crashes.size > 0 && isAboutLock(event)) {
+      this.#endAtFaults();
       if (kind === 'mutex.entered')
         this.#entries = [...this.#entries.slice(-maxEntries), { kind: 'entered', atUs, node }];
-      for (const crash of this.#crashes.values()) this.#follow(crash, event);
+      for (const crash of [...this.#crashes.values()]) this.#follow(crash, event);
     }
   }
 
   advanceTo(atUs: number): void {
-    for (const crash of this.#crashes.values()) {
-      const restart = crash.steps.find(({ kind }) => kind === 'restarted');
-      if (restart === undefined) this.#addWaits(crash, atUs);
-      this.#put(crash, atUs - (restart?.atUs ?? atUs) > aftermathUs && this.#endOf(crash) !== never);
+    this.#endAtFaults();
+    for (const crash of [...this.#crashes.values()]) {
+      const waits = this.#findWaits(crash, atUs);
+      if (!has(crash, 'restarted')) this.#addWaits(crash, waits, atUs);
+      crash.isOver = this.#isOver(crash, waits, atUs);
+      if (crash.isOver && hasRecovered(crash)) this.#end(crash, toUsOf(crash));
+      else this.#put(crash);
     }
+  }
+
+  #endAtFaults(): void {
+    for (const crash of this.#crashes.values()) {
+      const fault = this.#recorder.findFaultAfter(crash.head.fromUs, crash.head.cause);
+      if (fault !== undefined) this.#interrupt(crash, fault.fromUs);
+    }
+  }
+
+  /** The next change has come at `atUs`. */
+  #interrupt(crash: Followed, atUs: number): void {
+    const { length } = crash.steps;
+    crash.steps = crash.steps.filter((step) => step.atUs <= atUs);
+    // The lock may have gone on since the last look at it.
+    const { recovery, entry } = findRecovery(crash.steps);
+    const isOver = (crash.isOver && crash.steps.length === length) || (recovery !== undefined && entry !== undefined);
+    if (!isOver) crash.interruptedUs = atUs;
+    this.#end(crash, atUs);
+  }
+
+  /** From `atUs` on, what the lock still needs of the member is another episode. */
+  #end(crash: Followed, atUs: number): void {
+    const { node, algorithm } = crash.head;
+    this.#crashes.delete(node);
+    this.#put(crash);
+    const { setup, lock } = this.#past;
+    if (!lock.members.get(node as NodeId)?.isDown || setup?.mutex !== algorithm) return;
+    const head = { ...crash.head, ...stillDown, fromUs: atUs, setup };
+    this.#crashes.set(node, { head, sinceUs: atUs, steps: [], before: crash.id === undefined ? crash.before : crash });
   }
 
   #begin(node: NodeId, atUs: number, how: Crash['how']): void {
@@ -69,7 +108,7 @@ export class CrashCutter implements Cutter {
     const member = members.get(node);
     if (algorithm == null || member === undefined || member.isDown) return;
     const earlier = this.#crashes.get(node);
-    if (earlier !== undefined) this.#put(earlier, true);
+    if (earlier !== undefined) this.#interrupt(earlier, atUs);
     const { leader, phase } = member;
     const hasCoordinator = locks[algorithm].basis === 'coordinator';
     const token = tokens.find((id) => members.get(id)?.isDown === false);
@@ -96,14 +135,32 @@ export class CrashCutter implements Cutter {
     const { head } = crash;
     const isDown = this.#past.lock.members.get(head.node as NodeId)?.isDown === true;
     if (node === head.node && isDown) {
-      if (event.kind === 'node.started') this.#add(crash, { kind: 'restarted', atUs, node });
-      // On a busy machine the console can lose the connection to a member that is still running.
-      else this.#put(crash, true, true);
-    } else if (event.kind === 'node.switched' && event.mutex !== head.algorithm) this.#put(crash, true);
+      if (event.kind === 'node.started') this.#addRestart(crash, { kind: 'restarted', atUs, node });
+      else this.#withdraw(crash);
+    } else if (event.kind === 'node.switched' && event.mutex !== head.algorithm) this.#interrupt(crash, atUs);
     else if (event.kind === 'mutex.entered') this.#add(crash);
     else if (event.kind === 'message.sent' && isDown) this.#addSent(crash, event);
     else if (event.kind === 'election.elected' && event.leader === node) this.#addLeader(crash, node, atUs);
     else if (recovery !== undefined && this.#isRecoveryOf(crash, recovery)) this.#add(crash, recovery);
+  }
+
+  /** A start is reported late, so it can belong to an episode that has ended. */
+  #addRestart(crash: Followed, step: LockStep): void {
+    const owner = step.atUs < crash.head.fromUs ? (crash.before ?? crash) : crash;
+    if (owner === crash && crash.id !== undefined && !crash.isOver) {
+      this.#add(crash, step);
+      return;
+    }
+    if (step.atUs <= toUsOf(owner)) owner.steps = selectSteps([...owner.steps, step]);
+    this.#crashes.delete(crash.head.node);
+    for (const ended of new Set([owner, crash])) this.#put(ended);
+  }
+
+  /** On a busy machine the console can lose the connection to a member that is still running. */
+  #withdraw(crash: Followed): void {
+    this.#crashes.delete(crash.head.node);
+    this.#put(crash, true);
+    if (crash.before !== undefined) this.#withdraw(crash.before);
   }
 
   #isRecoveryOf(crash: Followed, step: LockStep): boolean {
@@ -117,9 +174,7 @@ export class CrashCutter implements Cutter {
     const last = crash.steps.findLast(({ kind }) => kind === 'coordinator' || kind === 'leader');
     // In a ring election, each initiator's announcement elects the winner again.
     if (crash.head.role === 'follower' || last?.node === node || explanation === undefined) return;
-    // Once the lock has gone on, only the member's own return belongs to its crash.
-    const { recovery, entry } = findRecovery(crash.steps);
-    if (node !== crash.head.node && recovery !== undefined && entry !== undefined) return;
+    if (last !== undefined && crash.isOver) return;
     if (explanation.graceOf !== undefined)
       this.#add(crash, { kind: 'coordinator', atUs, node, graceUs: explanation.graceOf(this.#past.lock.config) });
     else if (basis === 'token') this.#add(crash, { kind: 'leader', atUs, node });
@@ -136,28 +191,39 @@ export class CrashCutter implements Cutter {
       this.#add(crash, { kind: 'skipped', atUs, node, past, isOnRing: true });
   }
 
+  #nameOf(id: number): string {
+    return this.#past.nodes.find((one) => one.id === id)?.name ?? `${id}`;
+  }
+
+  #findWaits({ head: { algorithm } }: Followed, atUs: number): Waits {
+    const { lock, bars } = this.#past;
+    const nameOf = (id: number): string => this.#nameOf(id);
+    const stateOf = (id: number) => bars.stateOf(id);
+    return findWaits(lock, { atUs, algorithm, linkFaults: lock.linkFaultsAt(atUs), stateOf, nameOf });
+  }
+
   /** Keeps who waited for the crashed member, if only its restart could end the wait. */
-  #addWaits(crash: Followed, atUs: number): void {
+  #addWaits(crash: Followed, { waits, obstacle }: Waits, atUs: number): void {
     const { node, algorithm } = crash.head;
-    const nameOf = (id: number): string => this.#past.nodes.find((one) => one.id === id)?.name ?? `${id}`;
-    const stateOf = (id: number) => this.#past.bars.stateOf(id);
-    const linkFaults = this.#past.lock.linkFaultsAt(atUs);
-    const { waits, obstacle } = findWaits(this.#past.lock, { atUs, algorithm, linkFaults, stateOf, nameOf });
+    const name = this.#nameOf(node);
     // Of a user's program, it is only known that nobody enters.
-    const isStuck = obstacle !== null && locks[algorithm].explanation === undefined;
-    if (isStuck || absentNodesOf(obstacle).includes(nameOf(node))) crash.id ??= this.#past.nextEpisodeId();
+    const isStuck = obstacle !== null && locks[algorithm].explanation === undefined && crash.before === undefined;
+    if (isStuck || absentNodesOf(obstacle).includes(name)) crash.id ??= this.#past.nextEpisodeId();
     if (obstacle?.until !== 'restart' || obstacle.state !== 'down') return;
-    const direct = waitsFor(waits, [nameOf(node)]);
+    const blocked = waitsBehind(waits, name);
     const earlier = crash.steps.find((step) => step.kind === 'waited');
-    if (direct.length <= (earlier?.waits.length ?? 0)) return;
+    if (blocked.length <= (earlier?.waits.length ?? 0)) return;
     crash.steps = crash.steps.filter((step) => step !== earlier);
-    this.#add(crash, { kind: 'waited', atUs, node, waits: direct });
+    this.#add(crash, { kind: 'waited', atUs, node, waits: blocked });
   }
 
   #add(crash: Followed, step?: LockStep): void {
-    if (step !== undefined && step.kind !== 'restarted') crash.id ??= this.#past.nextEpisodeId();
+    // A lock skips a member for as long as that is down.
+    if (step?.kind === 'skipped' && crash.id === undefined && crash.head.how === 'still-down') return;
+    if (step !== undefined) Object.assign(crash, { id: crash.id ?? this.#past.nextEpisodeId(), isOver: false });
     const added = step !== undefined && (crash.steps.length < maxSteps || step.kind === 'restarted') ? [step] : [];
-    const entries = this.#entries.filter(({ atUs }) => atUs >= crash.head.fromUs);
+    const { fromUs, how } = crash.head;
+    const entries = this.#entries.filter(({ atUs }) => atUs > fromUs || (atUs === fromUs && how !== 'still-down'));
     crash.steps = selectSteps([...new Set([...crash.steps, ...added, ...entries])]);
   }
 
@@ -165,27 +231,51 @@ export class CrashCutter implements Cutter {
     return (this.#entries.at(-1)?.atUs ?? -1) >= lastUsOf(crash);
   }
 
+  /** The lock does not need the member, and a node has entered, or none waits for that. */
+  #isOver(crash: Followed, { waits, otherWaits, obstacle }: Waits, atUs: number): boolean {
+    const needed = absentNodesOf(obstacle);
+    if (needed.includes(this.#nameOf(crash.head.node))) return false;
+    if (this.#hasGoneOn(crash) || (has(crash, 'restarted') && needed.length > 0)) return true;
+    const isInGrace = crash.steps.some((step) => step.kind === 'coordinator' && atUs < step.atUs + step.graceUs);
+    const isIdle = obstacle === null && waits.length + otherWaits.length === 0 && !isInGrace;
+    return isIdle && (hasRecovered(crash) || has(crash, 'leader'));
+  }
+
   /** The end of the record. It grows while a member waits for the lock to recover. */
   #endOf(crash: Followed): number {
     const { recovery, entry } = findRecovery(crash.steps);
     if (recovery !== undefined && entry !== undefined) return entry.atUs;
     const isWaiting = [...this.#past.lock.members.values()].some(({ phase, isDown }) => phase === 'wanted' && !isDown);
-    return isWaiting && !this.#hasGoneOn(crash) ? never : Math.max(lastUsOf(crash), recovery?.atUs ?? 0);
+    if (!isWaiting || crash.isOver || this.#hasGoneOn(crash)) return Math.max(lastUsOf(crash), recovery?.atUs ?? 0);
+    return crash.interruptedUs === undefined ? never : Math.max(toUsOf(crash), crash.interruptedUs - 1);
   }
 
-  #put(crash: Followed, isOver = false, isWithdrawn = false): void {
-    const { head, id, sinceUs, steps } = crash;
-    if (isOver) this.#crashes.delete(head.node);
+  #put(crash: Followed, isWithdrawn = false): void {
+    const { head, id, sinceUs, steps, interruptedUs } = crash;
     if (id === undefined) return;
-    const toUs = steps.at(-1)?.atUs ?? head.fromUs;
-    const draft = { ...head, id, toUs, steps, isOver, ...(isWithdrawn && { isWithdrawn }) };
-    this.#recorder.put(draft, [sinceUs, this.#endOf(crash)]);
+    const isFollowed = this.#crashes.get(head.node) === crash;
+    const draft = {
+      ...head,
+      id,
+      toUs: toUsOf(crash),
+      steps,
+      isOver: crash.isOver === true || !isFollowed,
+      ...(interruptedUs !== undefined && { interruptedUs }),
+      ...(isWithdrawn && { isWithdrawn }),
+    };
+    this.#recorder.put(draft, [sinceUs, this.#endOf(crash)], isFollowed);
   }
 }
 
+const toUsOf = ({ head, steps }: Followed): number => steps.at(-1)?.atUs ?? head.fromUs;
+
 /** The time of the last step of the lock, or else of the crash. */
 const lastUsOf = ({ head, steps }: Followed): number =>
-  steps.findLast(({ kind }) => kind !== 'restarted')?.atUs ?? head.fromUs;
+  steps.findLast((step) => step.kind !== 'restarted' || isRecovery(step, steps))?.atUs ?? head.fromUs;
+
+/** Whether the member is back, or the lock has found a way to do without it. */
+const hasRecovered = (crash: Followed): boolean =>
+  has(crash, 'restarted') || has(crash, 'skipped') || findRecovery(crash.steps).recovery !== undefined;
 
 const has = ({ steps }: Followed, kind: LockStep['kind']): boolean => steps.some((s) => s.kind === kind);
 

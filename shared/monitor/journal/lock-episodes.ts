@@ -57,12 +57,15 @@ export interface LockRecord {
 /** The crash of a member, what that member was doing, and how the lock went on. */
 export interface Crash extends EpisodeOf<'crash'>, LockRecord {
   readonly node: number;
-  readonly how: 'crashed' | 'stopped';
+  /** `still-down`: it went down before an earlier fault or recovery, which is at `fromUs`. */
+  readonly how: 'crashed' | 'stopped' | 'still-down';
   readonly phase: 'idle' | 'wanted' | 'held';
   /** The leader is the `coordinator` if the lock has one. */
   readonly role: 'follower' | 'leader' | 'coordinator';
   readonly hadToken: boolean;
   readonly steps: readonly LockStep[];
+  /** The time of the next fault or switch, if that came before the lock had recovered. */
+  readonly interruptedUs?: number;
 }
 
 /** The members were told to request the lock. At `fromUs`, at most one was neither waiting nor inside. */

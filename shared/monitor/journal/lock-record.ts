@@ -119,11 +119,12 @@ export function findRecovery(steps: readonly LockStep[]): Record<'recovery' | 'e
 /** Leaves out what happens after `atUs`. A simulated run is computed in advance, so its journal is ahead of the page. */
 export function lockEpisodeUpTo<E extends LockEpisode>(episode: E, atUs: number): E {
   const [fromUs, toUs] = episode.span;
-  if (atUs >= Math.max(toUs, episode.toUs)) return episode;
+  const { interruptedUs = 0, ...rest } = episode as E & { readonly interruptedUs?: number };
+  if (atUs >= Math.max(toUs, episode.toUs, interruptedUs)) return episode;
   const clip = (entries: readonly LockEntry[]): readonly LockEntry[] => entries.map((entry) => entryUpTo(entry, atUs));
   const own =
     episode.kind === 'crash'
       ? { steps: episode.steps.filter((step) => step.atUs <= atUs) }
       : { own: clip(episode.own) };
-  return { ...episode, ...own, span: [fromUs, Math.min(toUs, atUs)], entries: clip(episode.entries) };
+  return { ...(rest as E), ...own, span: [fromUs, Math.min(toUs, atUs)], entries: clip(episode.entries) };
 }

@@ -8,7 +8,7 @@ import { type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
 import { Reclaims } from '../../runtime/sentences/reclaims.ts';
 import { sameStepUs } from '../../simulation/diagram/in-order.ts';
 import { purposeOf } from '../lock/facts.ts';
-import type { LockEntry, LockEpisode, LockRecord, LockStep, Span } from './episodes.ts';
+import type { Change, LockEntry, LockEpisode, LockRecord, LockStep, Span } from './episodes.ts';
 import { cutRecord, entriesBetween, hasEnded, isSameEntry, type LockSource, never, recoveryOf } from './lock-record.ts';
 import { messagesIn } from './messages.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';
@@ -22,6 +22,8 @@ interface Recording {
   /** It ends `never` if it grows with the history. */
   readonly span: Span;
   readonly record: LockRecord;
+  /** Whether a later event can continue the episode, even if it is over. */
+  readonly isFollowed: boolean;
 }
 
 /** Enough for ten members that all request Lamport's lock. */
@@ -31,6 +33,10 @@ const maxEvents = 4_000;
 const maxDelayUs = 2_000_000;
 /** A record is read again for this long after its span, for late events, or for the outcome of a message. */
 const settleUs = { events: 1_000_000, outcome: 10_000_000 };
+
+/** The changes that can hold the lock up. */
+const nodeFaults: readonly Change['kind'][] = ['crashed', 'stopped', 'paused'];
+const linkFaults: readonly Change['kind'][] = ['partitioned', 'link-fault'];
 
 const entryKinds: readonly string[] = ['mutex.requested', 'mutex.entered', 'mutex.exited'];
 
@@ -85,29 +91,38 @@ export class LockRecorder implements Cutter {
   /** Call this after the cutters have advanced. */
   updateRecords(atUs: number): void {
     for (const [id, recording] of this.#recordings) {
-      const { draft, span, record } = recording;
+      const { draft, span, record, isFollowed } = recording;
       const isFlying = record.messages.some(({ outcome }) => outcome === 'flying');
       const isSettled = record.isShortened || atUs > span[1] + (isFlying ? settleUs.outcome : settleUs.events);
-      if (isSettled && draft.isOver) this.#recordings.delete(id);
+      if (isSettled && draft.isOver && !isFollowed) this.#recordings.delete(id);
       else if (!isSettled && this.#hasNews) this.#refresh(recording);
     }
     this.#hasNews = false;
   }
 
-  put(draft: Draft, [fromUs, toUs]: Span): void {
+  /** The first fault after `atUs` that concerns the lock. `own` is the change with which the episode began. */
+  findFaultAfter(atUs: number, own?: Change | null): Change | undefined {
+    const { changes } = this.#past.journal;
+    const isUser = (id: number): boolean => this.#past.nodes.some((one) => one.id === id && one.role !== 'device');
+    const isFault = ({ id, kind, nodes }: Change): boolean =>
+      id !== own?.id && (linkFaults.includes(kind) || (nodeFaults.includes(kind) && nodes.some(isUser)));
+    return changes.slice(changes.findLastIndex(({ fromUs }) => fromUs <= atUs) + 1).find(isFault);
+  }
+
+  put(draft: Draft, [fromUs, toUs]: Span, isFollowed = false): void {
     const earlier = this.#recordings.get(draft.id);
     // A switch ends an episode in which members still wait.
     const span: Span = draft.isOver && toUs === never ? (earlier?.record.span ?? [fromUs, fromUs]) : [fromUs, toUs];
-    if (isSame([draft, span], [earlier?.draft, earlier?.span])) return;
+    if (isSame([draft, span, isFollowed], [earlier?.draft, earlier?.span, earlier?.isFollowed])) return;
     const record = earlier && isSame(span, earlier.span) ? earlier.record : this.#cut(draft, span, earlier?.record);
-    this.#publish({ draft, span, record });
+    this.#publish({ draft, span, record, isFollowed });
   }
 
   /** Puts an episode that is about some entries. Its span lasts from their first request to their last exit. */
-  putEntries(draft: Extract<Draft, { own: unknown }>): void {
+  putEntries(draft: Extract<Draft, { own: unknown }>, isFollowed = false): void {
     const endUs = Math.max(...draft.own.map((entry) => entry.endUs));
     const firstUs = Math.min(...draft.own.map(({ requestUs }) => requestUs));
-    this.put(draft, [firstUs, Math.min(never, endUs + sameStepUs)]);
+    this.put(draft, [firstUs, Math.min(never, endUs + sameStepUs)], isFollowed);
   }
 
   /** The entries as they are now. One is missing if a switch has ended its wait. */
@@ -119,9 +134,9 @@ export class LockRecorder implements Cutter {
     });
   }
 
-  #refresh({ draft, span, record: earlier }: Recording): void {
-    const record = this.#cut(draft, span, earlier);
-    if (!isSame(record, earlier)) this.#publish({ draft, span, record });
+  #refresh(recording: Recording): void {
+    const record = this.#cut(recording.draft, recording.span, recording.record);
+    if (!isSame(record, recording.record)) this.#publish({ ...recording, record });
   }
 
   #publish(recording: Recording): void {

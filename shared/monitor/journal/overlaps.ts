@@ -1,13 +1,10 @@
-/** Cuts out each time that two members hold the lock. Overlaps that follow closely, or in one partition, are counted. */
+/** Cuts out each time that two members hold the lock. Further overlaps before the next fault or switch are counted. */
 
 import type { HistoryEvent } from '../../runtime/history.ts';
 import type { Overlap } from './episodes.ts';
 import { entriesBetween, hasEnded, isInside } from './lock-record.ts';
 import type { Draft, LockRecorder } from './lock-recorder.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';
-
-/** After this long without an overlap, the next one is another episode. */
-const aftermathUs = 10_000_000;
 
 export class OverlapCutter implements Cutter {
   readonly #past: RecentPast;
@@ -25,25 +22,36 @@ export class OverlapCutter implements Cutter {
     const holds = (id: number): boolean =>
       Number(bars.bars(id, 'held').at(-1)?.toUs) > atUs && !!bars.at(id, 'held', atUs);
     if (members.filter(holds).length < 2 || !setup?.mutex) return;
-    if (this.#overlap !== undefined) {
-      this.#overlap = { ...this.#overlap, toUs: atUs, count: this.#overlap.count + 1 };
+    const earlier = this.#overlap;
+    if (earlier !== undefined && !this.#isInterrupted(earlier)) {
+      this.#overlap = { ...earlier, toUs: atUs, count: earlier.count + 1 };
       return;
     }
+    if (earlier !== undefined) this.#put(earlier, true, false);
     const own = entriesBetween(this.#past, [atUs, atUs]).filter((entry) => isInside(entry, atUs));
     const head = this.#past.beginEpisode('overlap', atUs, null);
     this.#overlap = { ...head, algorithm: setup.mutex, own, count: 1, isPartitioned: this.#isPartitioned(atUs) };
   }
 
   advanceTo(atUs: number): void {
-    if (this.#overlap === undefined) return;
-    const { fromUs, toUs } = this.#overlap;
-    const own = this.#recorder.follow(this.#overlap.own);
+    const overlap = this.#overlap;
+    if (overlap === undefined) return;
+    const haveLeft = this.#recorder.follow(overlap.own).every(hasEnded);
+    if (haveLeft && this.#isInterrupted(overlap)) this.#put(overlap, true, false);
+    else this.#put(overlap, haveLeft && !this.#isPartitioned(atUs), true);
+  }
+
+  #put(overlap: Draft<Overlap>, isOver: boolean, isFollowed: boolean): void {
+    const own = this.#recorder.follow(overlap.own);
     // A member may report its exit late.
-    const isWithdrawn = own.filter((entry) => isInside(entry, fromUs)).length < 2;
-    const isOver = atUs - toUs > aftermathUs && own.every(hasEnded) && !this.#isPartitioned(atUs);
-    const overlap = { ...this.#overlap, own, isOver: isOver || isWithdrawn, ...(isWithdrawn && { isWithdrawn }) };
-    this.#recorder.putEntries(overlap);
-    this.#overlap = overlap.isOver ? undefined : overlap;
+    const isWithdrawn = own.filter((entry) => isInside(entry, overlap.fromUs)).length < 2;
+    const next = { ...overlap, own, isOver: isOver || isWithdrawn, ...(isWithdrawn && { isWithdrawn }) };
+    this.#overlap = isFollowed && !isWithdrawn ? next : undefined;
+    this.#recorder.putEntries(next, this.#overlap !== undefined);
+  }
+
+  #isInterrupted({ fromUs, algorithm }: Draft<Overlap>): boolean {
+    return this.#past.setup?.mutex !== algorithm || this.#recorder.findFaultAfter(fromUs) !== undefined;
   }
 
   #isPartitioned(atUs: number): boolean {

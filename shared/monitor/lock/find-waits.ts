@@ -4,7 +4,7 @@
  */
 
 import type { MutexAlgorithm } from '../../algorithms/locks/config.ts';
-import type { ClusterRecord, FoundWaits, Obstacle } from '../../algorithms/locks/explanation.ts';
+import type { ClusterRecord, FoundWaits, Obstacle, Wait } from '../../algorithms/locks/explanation.ts';
 import { locks } from '../../algorithms/locks/index.ts';
 import { kindFor } from '../../core/descriptor.ts';
 import type { NodeState } from '../../core/node-state.ts';
@@ -12,7 +12,7 @@ import type { NodeId } from '../../core/protocol.ts';
 import type { Duration } from '../../core/time.ts';
 import type { LinkCommandName } from '../../runtime/faults/types.ts';
 import { stallUs, type Waits } from '../frames/waits.ts';
-import type { LockFacts, MemberFacts } from './facts.ts';
+import { isGrant, type LockFacts, type MemberFacts } from './facts.ts';
 
 /** The cluster at the instant up to which the facts are known. */
 export interface Moment {
@@ -35,9 +35,10 @@ export function findWaits(facts: LockFacts, moment: Moment): Waits {
   const found: FoundWaits = lock.explanation?.findWaits(cluster) ?? { waits: [] };
   const obstacle = found.obstacle ?? (isStalled(facts, cluster, atUs) ? { until: 'message' } : undefined);
   const isCertain = found.isEnough === true && linkFaults.length === 0 && isOtherwiseHealthy(facts, cluster);
-  const explained = new Set(found.waits.map(({ node }) => node));
+  const waits = found.waits.filter((wait) => !isPremature(wait, found.waits));
+  const explained = new Set(waits.map(({ node }) => node));
   return {
-    waits: found.waits.map(({ node, purpose, from, via }) => ({
+    waits: waits.map(({ node, purpose, from, via }) => ({
       node: nameOf(node),
       message: (kindFor(lock, purpose) ?? purpose).replace(/^.*\./, '').toUpperCase(),
       purpose,
@@ -55,6 +56,11 @@ export function findWaits(facts: LockFacts, moment: Moment): Waits {
     linkFaults: [...new Set(linkFaults)],
   };
 }
+
+/** No RELEASE is due from a member that still waits for the GRANT. Both waits together would look like a deadlock. */
+const isPremature = ({ node, purpose, from: [holder] }: Wait, all: readonly Wait[]): boolean =>
+  purpose === 'release' &&
+  all.some((wait) => wait.node === holder && isGrant(wait.purpose) && wait.from.includes(node));
 
 function createRecord(facts: LockFacts, { atUs, algorithm, stateOf }: Moment): Cluster {
   const { config, election } = facts;

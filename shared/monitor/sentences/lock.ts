@@ -28,15 +28,26 @@ export function describeOverlap({ own, count, isPartitioned }: Overlap, nameOf: 
 }
 
 /** How the lock went on after a crash, as clauses. */
-export function describeAftermath({ node, fromUs, steps }: Crash, nameOf: NameOf): readonly string[] {
+export function describeAftermath({ node, fromUs, steps, interruptedUs }: Crash, nameOf: NameOf): readonly string[] {
   const { recovery, entry } = findRecovery(steps);
   const waiters = new Set(steps.flatMap((step) => (step.kind === 'waited' ? step.waits.map((wait) => wait.node) : [])));
   const waited = waiters.size === 0 ? [] : [`${formatAll([...waiters])} had to wait for ${nameOf(node)}`];
+  if (interruptedUs !== undefined)
+    return [
+      ...waited,
+      `the lock had not recovered by the next change, ${formatTimeSpan(interruptedUs - fromUs)} later`,
+    ];
   if (entry === undefined || (waiters.size > 0 && recovery === undefined)) return waited;
-  return [...waited, `${nameOf(entry.node)} entered ${formatTimeSpan(entry.atUs - fromUs)} later`];
+  const [name, after] = [nameOf(entry.node), formatTimeSpan(entry.atUs - fromUs)];
+  const isFirst = entry === steps.find(({ kind }) => kind === 'entered');
+  return [
+    ...waited,
+    isFirst ? `${name} entered ${after} later` : `the lock recovered after ${after}, when ${name} entered`,
+  ];
 }
 
 export function describeCrash({ node, how, phase, role, hadToken }: Crash, nameOf: NameOf): string {
+  if (how === 'still-down') return `${nameOf(node)} was still down`;
   const who = role === 'follower' ? nameOf(node) : `${nameOf(node)}, the ${role},`;
   if (phase === 'held') return `${who} ${how} while holding the lock`;
   if (phase === 'wanted') return `${who} ${how} while waiting for the lock`;

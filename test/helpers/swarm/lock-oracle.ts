@@ -180,8 +180,8 @@ export function createLockOracle(run) {
     expect(after).toBe(describeDuration(atUs - crash.fromUs));
     if (/ waited for /.test(text)) {
       for (const clause of text.slice(0, -1).split('; ')) {
-        const [, names, absent] = /^(.+) waited for [A-Z]+ from (\w+)$/.exec(clause);
-        checkWaiters(names, absent, atUs);
+        const [, names] = /^(.+) waited(?: for [A-Z]+ from .+)?$/.exec(clause);
+        if (!/more node/.test(names)) checkWaiters(names, cast.nameOf(crash.node), atUs);
       }
     } else expect(checkRecoveries(text, (us) => us === atUs)).toBe('');
     // The entry before it in the history came before the crash, or before another step.
@@ -252,6 +252,16 @@ export function createLockOracle(run) {
             .filter((us) => us >= fromUs)
             .map((us) => describeDuration(us - fromUs)),
         ).toContain(after),
+    ],
+    [/^(\w+) was still down$/, ({ fromUs }, name) => expect(trueStateAt(run, idOf(name), fromUs)).toBe('down')],
+    [
+      /^the lock had not recovered by the next change, (.+) later$/,
+      ({ fromUs, interruptedUs }, after) => expect(after).toBe(describeDuration(interruptedUs - fromUs)),
+    ],
+    [
+      /^the lock recovered after (.+), when (\w+) entered$/,
+      ({ fromUs }, after, name) =>
+        expect(timesOf(eventsOf('mutex.entered', name)).map((us) => describeDuration(us - fromUs))).toContain(after),
     ],
     [
       /^(\d+) nodes competed for the lock$/,

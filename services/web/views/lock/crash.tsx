@@ -16,7 +16,9 @@ const isDown = ({ nodes }: StateView, node: number): boolean =>
 
 /** The last crash that affected the running lock, with its steps up to `nowUs`, until the member is back. */
 function findCrash(state: StateView, nowUs: number): Crash | undefined {
-  const last = store.journal.lastAt('crash', nowUs);
+  const last = store.journal.episodes.findLast(
+    (one): one is Crash => one.kind === 'crash' && one.how !== 'still-down' && one.fromUs <= nowUs,
+  );
   if (last === undefined || last.fromUs < store.journal.switchedUs('mutex', nowUs)) return undefined;
   return isDown(state, last.node) ? lockEpisodeUpTo(last, nowUs) : undefined;
 }

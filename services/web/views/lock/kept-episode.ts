@@ -24,7 +24,14 @@ export const isDismissed = (episode: Episode, nowUs: number): boolean =>
 
 /** A switch, a new fault, and a member that stops or starts are each an action. */
 export function findKeptEpisode({ faults }: StateView, nowUs: number): KeptEpisode | undefined {
-  const episode = store.journal.episodes.filter(canBeKept).findLast(({ fromUs }) => fromUs <= nowUs);
+  const episodes = store.journal.episodes.filter(canBeKept).filter(({ fromUs }) => fromUs <= nowUs);
+  const last = episodes.at(-1);
+  // A crash is timed from the holder's last report, so it can seem to come before the requests that it held up.
+  const isCutBy = ({ kind, fromUs }: KeptEpisode): boolean =>
+    kind === 'crash' &&
+    last?.kind === 'crowd' &&
+    last.own.some(({ isCutShort, endUs }) => isCutShort && endUs === fromUs);
+  const episode = episodes.findLast(isCutBy) ?? last;
   if (episode === undefined || isDismissed(episode, nowUs)) return undefined;
   const change = store.journal.changeAt(nowUs);
   const isOwnChange = episode.kind === 'crash' && change?.id === episode.cause?.id;

@@ -115,7 +115,8 @@ export function tellLock(
     return picture.kind === 'ring' ? { ...picture, arrows: [] } : picture;
   };
 
-  const wait = episode.kind === 'crash' ? findWait(timeline, episode.fromUs) : undefined;
+  const wait =
+    episode.kind === 'crash' && episode.how !== 'still-down' ? findWait(timeline, episode.fromUs) : undefined;
   const steps = groups.flatMap((group, i): readonly StoryStep[] => {
     if (isOneStep(group, groups[i + 1])) return [];
     const before = groups[i - 1];

@@ -15,8 +15,7 @@ function run(mutex, edits, { think = 'off', spanS = 12, size = 5, election = 'bu
   const scenario = { ...cluster, mutex: { ...cluster.mutex, workload } };
   const result = journalRun(edits, { instead: { mutex, election }, spanS, scenario });
   const episodes = lockEpisodesOf(result.journal);
-  const headlines = episodes.map((one) => lockTellers[one.kind].headline(one, result.cast));
-  return { ...result, episodes, headlines };
+  return { ...result, episodes };
 }
 
 it.each([
@@ -54,13 +53,18 @@ it('finds a crowd of a live cluster by the notes of its commands, which come one
 it('has a crash of a member that does not use the lock only if the lock then needs it', () => {
   const edits = ['3s kill kmc', '3.5s kill mit', '4s kill tapmi', '6s enter sols'];
   expect(run('central-lease', edits).episodes).toEqual([]);
-  expect(run('ricart-agrawala', edits).headlines).toEqual(
-    ['kmc', 'mit', 'tapmi'].map((name) => `${name} crashed while not using the lock; sols had to wait for ${name}`),
+  const { episodes } = run('ricart-agrawala', edits);
+  expect(episodes.toSorted((a, b) => a.node - b.node)).toMatchObject(
+    ['still-down', 'still-down', 'crashed'].map((how) => ({
+      how,
+      fromUs: 4e6,
+      steps: [{ kind: 'waited', waits: [{ node: 'sols' }] }],
+    })),
   );
 });
 
-it('follows each of two close crashes to the entry after its own recovery', () => {
-  const edits = ['3s enter kmc', '3010ms enter mit', '3020ms enter master', '3030ms kill kmc', '3040ms kill mit'];
+it('follows each of two crashes in one instant to the entry after its own recovery', () => {
+  const edits = ['3s enter kmc', '3010ms enter mit', '3020ms enter master', '3030ms kill kmc', '3030ms kill mit'];
   const crashes = run('central-lease', edits).episodes.filter(({ kind }) => kind === 'crash');
   expect(crashes.map(({ node, phase }) => `${node} ${phase}`)).toEqual(['1 held', '2 wanted']);
   for (const { node, steps, span } of crashes) {

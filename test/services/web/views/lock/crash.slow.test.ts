@@ -64,7 +64,7 @@ it('says that the token was lost, and names no successor as awaited', () => {
   const lost = crash('token-ring', 'kmc', 4.5);
   expect(lost.present).toMatch(/^The TOKEN was lost with kmc, which is down.*for the TOKEN\..*new token/);
   expect(lost.state.nodes.flatMap(({ mutex }) => mutex?.waitingFor ?? [])).toEqual([]);
-  expect(crash('token-ring', 'kmc', 7).steps).toMatch(/master created a new one.*master skipped kmc/s);
+  expect(crash('token-ring', 'kmc', 7).steps).toMatch(/master created a new one.*got the lock next/s);
 });
 
 it('shows no request of a blocked lock as waiting for the next lock', () => {
