@@ -6,7 +6,25 @@
  */
 import { bySeverity, type Judgement, type Verdict, type VerdictKind } from './verdict.ts';
 
-type Judged = Pick<Verdict, 'verdict' | 'isViolated' | 'ongoing'>;
+interface Judged extends Pick<Verdict, 'verdict' | 'isViolated' | 'ongoing'> {
+  /** The last verdict that showed a violation which the invariant's own verdict no longer has. */
+  readonly earlier?: this;
+}
+
+/**
+ * Some invariants only promise to reach a state, such as agreement on a leader. Their verdict holds again when that is
+ * reached. A violation that a screen has shown must not vanish, so this keeps it with each later verdict.
+ */
+export class ShownViolations {
+  readonly #last = new Map<string, Verdict>();
+
+  addTo(verdict: Verdict): Verdict & Judged {
+    if (verdict.ongoing?.verdict === 'expected-violation')
+      this.#last.set(verdict.rule, { ...verdict, ongoing: undefined });
+    const earlier = verdict.isViolated || verdict.verdict === 'inconclusive' ? undefined : this.#last.get(verdict.rule);
+    return earlier === undefined ? verdict : { ...verdict, earlier };
+  }
+}
 
 export type Standing = 'wrongNow' | 'wrongEarlier' | 'undecided' | 'atRisk' | 'held';
 
@@ -29,7 +47,7 @@ function standingOf({ verdict, isViolated, ongoing }: Judged): Standing {
 }
 
 export function splitByStanding<V extends Judged>(verdicts: readonly V[]): Standings<V> {
-  const sorted = verdicts.toSorted(bySeverity);
+  const sorted = verdicts.map((one) => one.earlier ?? one).toSorted(bySeverity);
   const having = (standing: Standing): readonly V[] => sorted.filter((one) => standingOf(one) === standing);
   return {
     wrongNow: having('wrongNow'),

@@ -11,6 +11,8 @@
 import type { ClockChecker } from '../checkers/clock.ts';
 import type { Observer } from '../checkers/observer.ts';
 import { type CheckedCluster, RunChecker } from '../checkers/run-checker.ts';
+import { ShownViolations } from '../checkers/standing.ts';
+import type { Verdict } from '../checkers/verdict.ts';
 import type { Assumption } from '../core/assumptions.ts';
 import { isSilent, type NodeState, type SilentState } from '../core/node-state.ts';
 import type { NodeId } from '../core/protocol.ts';
@@ -31,6 +33,7 @@ export class LiveChecker {
   readonly checks: RunChecker;
   readonly #clocks: ClockChecker;
   readonly #merger: EventMerger;
+  readonly #shown = new ShownViolations();
   /** The nodes that were up in the last snapshot. */
   #up: ReadonlySet<NodeId> = new Set();
   /** When the console's last stall ended; `undefined` once it has caught up. */
@@ -104,6 +107,11 @@ export class LiveChecker {
   /** The time up to which the events have been checked. */
   get at(): TrueTime {
     return this.#orderedUpTo ?? this.#merger.at;
+  }
+
+  /** The verdicts at the time `at`, for the screens. */
+  verdicts(): readonly Verdict[] {
+    return this.checks.verdicts(this.at).map((verdict) => this.#shown.addTo(verdict));
   }
 
   /** The console stalled for `gapUs`. Missing events from that time say nothing about the cluster. */

@@ -310,7 +310,7 @@ export class Monitor {
     if (snapshot.state.setup !== this.#snapshot.state.setup)
       this.#running = runningOf(snapshot.state.setup) ?? this.#running;
     const { checks, at: checkedUs } = this.#checker;
-    const verdicts = checks.verdicts(checkedUs);
+    const verdicts = this.#checker.verdicts();
     for (const { rule, verdict, isViolated } of verdicts) {
       const before = this.#snapshot.state.verdicts.find((v) => v.rule === rule);
       if (isViolated && (verdict !== before?.verdict || !before.isViolated))

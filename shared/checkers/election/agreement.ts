@@ -65,6 +65,9 @@ export function agreement(
   /** The last time at which all running nodes agreed. After the first time, it is tracked only for a user's program. */
   let lastAgreedAt: TrueTime | undefined;
 
+  /** When the present disagreement began, or a member last started or stopped. It is tracked only while watched. */
+  let unsettledAt = startedAt;
+
   /** The last start or stop of a member that found all running nodes agreeing, and trusting each other. */
   let recoveredAt = -forever;
 
@@ -94,6 +97,7 @@ export function agreement(
       if (found[0] && agreed.verdict(found[0].at, '', found).ongoing?.verdict === 'bug') agreed.record(found[0]);
     }
     changedAt = trueUs;
+    if (observer.isWatched && findDissent().dissenting.length === 0) unsettledAt = trueUs;
     const isTracked = algorithm === 'program' || lastAgreedAt === undefined;
     if (isTracked && cluster.leaders.length > 0 && findDissent().dissenting.length === 0) lastAgreedAt = trueUs;
   }
@@ -101,6 +105,7 @@ export function agreement(
   function handleMembershipChange(event: EventOf<'node.started' | 'node.stopped'>): void {
     recordAgreement(event);
     firstAttemptAt = undefined;
+    if (cluster.members.has(event.node)) unsettledAt = event.trueUs;
     const isAgreed = cluster.leaders.length > 0 && findDissent().dissenting.length === 0;
     if (isAgreed && cluster.members.has(event.node) && cluster.allTrusted) recoveredAt = event.trueUs;
   }
@@ -143,6 +148,10 @@ export function agreement(
     const { live } = cluster;
     if (live.length === 0) return agreed.verdicts(at, 0, 'no node is up');
     const { leader, isMinority, dissenting } = findDissent();
+    // A run that goes on gives an election its time. A run that ends has none left.
+    const isElecting = observer.isWatched && begins === 'auto' && at - unsettledAt < settle();
+    if (isElecting && dissenting.length > 0 && lastAgreedAt !== undefined)
+      return agreed.verdicts(at, live.length, 'an election still has time to finish', []);
     const violations = findViolations(at, observer.isWatched);
     if (violations.length > 0) {
       const found = agreed.verdict(at, '', violations);
