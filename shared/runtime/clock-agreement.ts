@@ -70,7 +70,7 @@ export const keyOfObstacle = (obstacle: Obstacle): string =>
  * the state's `spreadUs`, it counts the devices.
  */
 export type Agreement = { readonly spreadUs: number } & (
-  | { readonly kind: 'too-few' | 'agree' }
+  | { readonly kind: 'no-member' | 'too-few' | 'agree' }
   /** The clocks have drifted apart since the user stopped their synchronisation. */
   | { readonly kind: 'stopped' }
   /** Names the clock that needs the most time. */
@@ -118,6 +118,8 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
   const spreadUs = spreadOf(running.map(errorOf));
   const stuck = (obstacle: Obstacle): Agreement => ({ kind: 'stuck', spreadUs, ...obstacle });
 
+  // Devices keep the time that they last got, but nothing keeps them together.
+  if (!running.some(isMember)) return { kind: 'no-member', spreadUs };
   const isAlone = isBerkeley && running.filter(isMember).length === 1;
   if (isAlone && leader?.clock.awaitsMember && leader.clock.status === 'unknown')
     return stuck({ reason: 'alone', remedy: 'second-member', node: leader.name });

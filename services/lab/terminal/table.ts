@@ -7,7 +7,7 @@ import { pluralise } from '../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import type { Duration } from '../../../shared/core/time.ts';
 import { parseDuration } from '../../../shared/core/time.ts';
-import { describeSplitBrain, findRivals, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
+import { describeSplitBrain, findAlerts, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { explainWaits } from '../../../shared/monitor/frames/waits.ts';
 import { caveatsOf, describeCheckDelay, summarisedVerdictsOf } from '../../../shared/monitor/sentences/caveats.ts';
@@ -63,8 +63,8 @@ const explainLeaders = (state: StateView): readonly string[] =>
 
 /** Two leaders or holders come in place of what holds, until a verdict lists them. */
 function describeHeld(state: StateView): string {
-  const isListed = (rule: string): boolean => state.verdicts.some((one) => one.rule === rule && one.ongoing);
-  return findRivals(state).find(({ rule }) => !isListed(rule))?.text ?? summariseHeld(state.verdicts);
+  const isListed = (rule?: string): boolean => state.verdicts.some((one) => one.rule === rule && one.ongoing);
+  return findAlerts(state).find(({ rule }) => !isListed(rule))?.text ?? summariseHeld(state.verdicts);
 }
 
 /** Every line is indented by two spaces, because the table's first column marks the leaders. */

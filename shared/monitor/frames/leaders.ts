@@ -7,7 +7,9 @@ import type { Severity } from '../../checkers/standing.ts';
 import { isSilent } from '../../core/node-state.ts';
 import { compareTerms, parseTerm, termNumberOf } from '../../core/protocol.ts';
 import { formatAll } from '../../core/text/plural.ts';
+import { noMemberTitle } from '../../runtime/sentences/clock-agreement.ts';
 import type { NodeView, StateView } from './live-frames.ts';
+import { absentNodesOf, waitsFor } from './waits.ts';
 
 /** Whether the node believes that it is the leader. In a partitioned network, several nodes may. */
 export const isLeading = (node: NodeView | undefined): boolean => node?.up === true && node.leader === node.name;
@@ -41,17 +43,24 @@ export const holdersOf = ({ nodes, mutex }: Members): readonly string[] =>
     .filter((node) => (isSilent(node.state) ? mutex?.holders.includes(node.name) : node.mutex?.state === 'held'))
     .map(({ name }) => name);
 
+/** The member that does not run, and whose grant the coordinator has not taken back. */
+export function granteeOf({ mutex }: Pick<StateView, 'mutex'>): string | undefined {
+  const { waits = [], obstacle } = mutex ?? {};
+  const isAwaited = (name: string): boolean => waitsFor(waits, [name]).some(({ purpose }) => purpose === 'release');
+  return absentNodesOf(obstacle).find(isAwaited);
+}
+
 export const describeOverlap = (holders: readonly string[]): string =>
   `${formatAll(holders)} hold the lock at the same time`;
 
 /**
- * Two leaders, or two holders of the lock. A state shows them before any verdict does, because the checks run behind
- * it and allow an election to finish. No summary may be green while `findRivals` finds any.
+ * Two leaders, two holders of the lock, or no running member. A state shows them before any verdict does, because the
+ * checks run behind it and allow an election to finish. No summary may be green while `findAlerts` finds any.
  */
-export interface Rivals {
-  readonly part: 'lock' | 'election';
-  /** The invariant that is violated, or soon will be. */
-  readonly rule: string;
+export interface Alert {
+  readonly part: 'lock' | 'election' | 'all';
+  /** The invariant that is violated, or soon will be. Without one, no invariant can be checked. */
+  readonly rule?: string;
   /** Says what is true, and when that becomes a violation. */
   readonly text: string;
   readonly tone: Severity;
@@ -59,15 +68,22 @@ export interface Rivals {
 
 type Checked = Members & Pick<StateView, 'verdicts' | 'setup'>;
 
-function findHolders(state: Members): readonly Rivals[] {
+function findNoMember({ nodes }: Checked): readonly Alert[] {
+  const members = nodes.filter(({ role }) => role === 'member');
+  if (members.length === 0 || members.some(({ up }) => up)) return [];
+  const tone = members.every(({ state }) => state === 'starting') ? 'plain' : 'warn';
+  return [{ part: 'all', text: `${noMemberTitle}.`, tone }];
+}
+
+function findHolders(state: Members): readonly Alert[] {
   const holders = holdersOf(state);
   const text = `${describeOverlap(holders)}. That violates mutual exclusion.`;
   return holders.length < 2 ? [] : [{ part: 'lock', rule: 'mutex.exclusion', text, tone: 'bad' }];
 }
 
-function findLeaders({ nodes, verdicts, setup }: Checked): readonly Rivals[] {
+function findLeaders({ nodes, verdicts, setup }: Checked): readonly Alert[] {
   const leaders = leadersOf({ nodes }).map(({ name }) => name);
-  if (leaders.length < 2) return [];
+  if (leaders.length < 2) return findSilentLeader({ nodes, verdicts }, leaders[0]);
   const isSafe = setup?.mode === 'safe';
   const rule = isSafe ? 'election.one-lease' : 'election.one-leader';
   const condition = isSafe ? 'two of them hold a lease' : 'it lasts longer than an election may take';
@@ -76,11 +92,29 @@ function findLeaders({ nodes, verdicts, setup }: Checked): readonly Rivals[] {
   return [{ part: 'election', rule, text, tone: isViolated ? 'bad' : 'warn' }];
 }
 
-/** The more serious come first. */
-export const findRivals = (state: Checked): readonly Rivals[] => [...findHolders(state), ...findLeaders(state)];
+/** A node that does not answer has no state, so only the checker knows that it led when it fell silent. */
+function findSilentLeader(
+  { nodes, verdicts }: Pick<Checked, 'nodes' | 'verdicts'>,
+  leader: string | undefined,
+): readonly Alert[] {
+  const rule = 'election.one-leader';
+  const claimants = verdicts.find((one) => one.rule === rule)?.ongoing?.nodes ?? [];
+  const old = nodes.find(({ name, state }) => isSilent(state) && claimants.includes(name));
+  if (old === undefined || leader === undefined) return [];
+  const text = `There are two leaders: ${leader} was elected, and ${old.name} cannot learn that while it is ${old.state}.`;
+  return [{ part: 'election', rule, text, tone: 'bad' }];
+}
 
-/** The verdicts without those that still say "holds" about a rule that has rivals. */
+/** The more serious come first. */
+export const findAlerts = (state: Checked): readonly Alert[] => [
+  ...findNoMember(state),
+  ...findHolders(state),
+  ...findLeaders(state),
+];
+
+/** The verdicts without those that still say "holds" about a rule that has an alert. */
 export function withoutOutdated(state: Checked): StateView['verdicts'] {
-  const rules = findRivals(state).map(({ rule }) => rule);
-  return state.verdicts.filter(({ rule, verdict }) => !rules.includes(rule) || !['holds', 'at-risk'].includes(verdict));
+  const alerts = findAlerts(state);
+  const isAlerted = (name: string): boolean => alerts.some(({ rule = name }) => rule === name);
+  return state.verdicts.filter(({ rule, verdict }) => !isAlerted(rule) || !['holds', 'at-risk'].includes(verdict));
 }

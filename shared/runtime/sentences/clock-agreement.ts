@@ -4,11 +4,14 @@ import { describeDuration } from '../../core/text/duration.ts';
 import type { Agreement, Distance, Obstacle } from '../clock-agreement.ts';
 
 export const stoppedTitle = 'Synchronisation is stopped';
+export const noMemberTitle = 'No member is running';
 
 /** The answer as a title, without a full stop. */
 export function describeAgreement(agreement: Agreement, format: (us: number) => string = describeDuration): string {
   const spread = format(agreement.spreadUs);
   switch (agreement.kind) {
+    case 'no-member':
+      return noMemberTitle;
     case 'too-few':
       return 'Fewer than two clocks are running';
     case 'agree':

@@ -12,6 +12,7 @@ interface ShownNode<Status> {
   readonly name: string;
   readonly role: string;
   readonly leader: string | null;
+  readonly up?: boolean;
   readonly clock: {
     readonly status: Status;
     readonly offsetFromLeaderUs: number | null;
@@ -34,8 +35,10 @@ export const isFar = (offsetUs: number | null, inSyncUs: number): boolean =>
 export function shownStatusOf<Status extends string>(
   { name, leader, clock }: ShownNode<Status>,
   cluster: ShownCluster | undefined,
-): Status | 'catching-up' | 'unknown' {
+): Status | 'catching-up' | 'free-running' | 'unknown' {
   if (clock.status !== 'synchronized') return clock.status;
+  // A device learns only at its next reading that no member runs.
+  if (cluster?.nodes.every(({ role, up }) => role !== 'member' || up === false)) return 'free-running';
   const inSyncUs = cluster?.clockLimits.inSyncUs ?? minInSyncUs;
   if (keepsJumping(clock, inSyncUs)) return 'unknown';
   if (isFar(clock.offsetFromLeaderUs, inSyncUs)) return 'catching-up';

@@ -5,7 +5,7 @@
  */
 
 import { type Problem, type Severity, splitByStanding, worstOf } from '../../../../shared/checkers/standing.ts';
-import { findRivals } from '../../../../shared/monitor/frames/leaders.ts';
+import { findAlerts } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
 import { formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
@@ -41,7 +41,7 @@ function describePresent(
       text: `The invariant ${wrong.of.rule} is violated by a bug: ${wrong.finding}.`,
       tone: wrong.severity,
     };
-  const overlap = findRivals(state).find(({ part }) => part === 'lock');
+  const overlap = findAlerts(state).find(({ part }) => part === 'lock');
   // The other condition is often the cause of the overlap.
   if (overlap !== undefined) return { text: `${overlap.text} ${condition ?? ''}`.trimEnd(), tone: 'bad' };
   const agreement = showsClocks ? judgeClocks(state) : undefined;
@@ -66,7 +66,7 @@ function describeCondition(state: StateView, sinceUs: WaitingSince, atUs: number
   const { leader, faults } = state;
   const unavailable = describeAbsent(state).join(', ');
   if (leader === null) return unavailable === '' ? 'There is no leader.' : `${unavailable}, and there is no leader.`;
-  const leaders = findRivals(state).find(({ part }) => part === 'election');
+  const leaders = findAlerts(state).find(({ part }) => part === 'election');
   if (leaders !== undefined) return leaders.text;
   if (unavailable !== '') return `${unavailable}. ${leader} is the leader.`;
   // A fault's start is known only to a tenth of a second, so a kill or a pause may be listed while its node is still

@@ -1,7 +1,7 @@
 /** The bars of the web UI, and the spans of its faults. A lane is the horizontal line of one node in a diagram. */
 
 import { lastUpTo } from '../../../../shared/core/binary-search.ts';
-import { isSilent, type NodeState } from '../../../../shared/core/node-state.ts';
+import { isSilent, type NodeState, type SilentState } from '../../../../shared/core/node-state.ts';
 import type { ConsoleEvent, FaultView, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { type Bar, type BarKind, Bars, type SavedBars, startOf } from '../../../../shared/simulation/diagram/bars.ts';
 import { describeFault } from '../../text/faults.ts';
@@ -44,6 +44,11 @@ export class Lanes extends Bars {
       return bar === undefined || endUs < fromUs || run.toUs > toUs ? [] : [{ ...bar, fromUs: run.toUs, toUs: endUs }];
     });
     return [...this.between(node, kind, fromUs, toUs), ...whileSilent];
+  }
+
+  silenceAt(node: number, atUs: number): SilentState | undefined {
+    const state = this.stateOf(node, atUs);
+    return isSilent(state) ? state : undefined;
   }
 
   /** Whether the console knows what the node did at `atUs`. */

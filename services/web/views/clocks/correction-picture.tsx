@@ -79,9 +79,12 @@ export function CorrectionPicture({ state, algorithm, correction, isChosen, butt
   const working = correction?.kind === 'selection' ? [] : (explanation?.working ?? []);
   const rows = picture.kind === 'offsets' ? picture.rows.length : 0;
   const lines = rows > maxAdjustmentLines ? working.slice(0, 1) : working;
-  const title = explanation
-    ? `${explanation.subject}: ${explanation.outcome}`
-    : `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}in the last minute`;
+  // Only a running node's corrections are shown, and without a running member no algorithm is known.
+  const noCorrection =
+    algorithm === ''
+      ? 'No clock is being corrected'
+      : `No clock has been corrected by ${titleOf(algorithm)} in the last minute`;
+  const title = explanation ? `${explanation.subject}: ${explanation.outcome}` : noCorrection;
   return (
     <Picture
       name="round"

@@ -1,6 +1,7 @@
 /** The Lock view: who is inside, who waits and in which order, and one entry with its messages. */
 import { useEffect } from 'preact/hooks';
 import { holderWord, meansHolder } from '../../../../shared/monitor/commands/holder.ts';
+import { granteeOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { absentNodesOf } from '../../../../shared/monitor/frames/waits.ts';
 import { describeRule, hasCoordinator } from '../../../../shared/monitor/sentences/algorithms.ts';
@@ -99,7 +100,7 @@ function LockPictures({ state, algorithm, shown, nowUs }: LockProps) {
   const coordinators = members.map(({ id }) => id).filter((id) => isCoordinator(algorithm, id, scene.atUs));
   // If the lock needs an absent node, the picture of the crash has the waits.
   const absent = absentNodesOf(lock?.obstacle);
-  const [grantee] = hasCoordinator(algorithm) ? absent : [];
+  const grantee = hasCoordinator(algorithm) ? granteeOf(state) : undefined;
   return (
     <>
       <Picture

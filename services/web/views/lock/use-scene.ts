@@ -54,11 +54,12 @@ export function useScene(algorithm: string | undefined, allEntries: readonly Ent
       ownMessagesOf(entry, entries, source.messagesBetween(entry.requestUs, entry.endUs)).length > 0);
   // While a node is missing, some locks still let the others enter, too fast to follow.
   const isHeldUp = absentNodesOf(store.shown.value?.mutex?.obstacle).length > 0 && nowUs - lastExitUs(entries) > calmUs;
+  const isStopped = checked?.nodes.every(({ role, up }) => role !== 'member' || !up) === true;
   const kept = checked && findKeptEpisode(checked, nowUs);
   const recent = useSteady(
     nowUs,
     (isExact) =>
-      (isExact || isHeldUp || isStalled(entries, nowUs)
+      (isExact || isStopped || isHeldUp || isStalled(entries, nowUs)
         ? undefined
         : recentScene(entries, Math.max(changeUs, nowUs - steadyUs), nowUs, isByTimestamp, hasMessages)) ??
       presentScene(entries, nowUs, isByTimestamp),

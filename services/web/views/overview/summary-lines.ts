@@ -2,9 +2,9 @@
 
 import { type Problem, worstOf } from '../../../../shared/checkers/standing.ts';
 import { isSilent } from '../../../../shared/core/node-state.ts';
-import { describeDuration } from '../../../../shared/core/text/duration.ts';
-import { describeOverlap, findRivals, holdersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import { describeOverlap, findAlerts, granteeOf, holdersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { hasCoordinator } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import type { StatusLine } from '../../data/analysis/status-line.ts';
@@ -16,6 +16,8 @@ export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>)
   const waiting = nodes.filter((node) => node.mutex?.state === 'wanted').length;
   const queue = waiting === 0 ? '' : `; ${waiting === 1 ? '1 node is' : `${waiting} nodes are`} waiting`;
   if (holders.length > 1) return { text: `${describeOverlap(holders)}${queue}.`, tone: 'bad' };
+  const grantee = holders.length === 0 && hasCoordinator(mutex.algorithm) ? granteeOf({ mutex }) : undefined;
+  if (grantee !== undefined) return { text: `The lock is still granted to ${grantee}${queue}.`, tone: 'warn' };
   const state = nodes.find(({ name }) => name === holders[0])?.state;
   if (isSilent(state)) return { text: `${holders[0]} is ${state} but still holds the lock${queue}.`, tone: 'warn' };
   return { text: `${holders[0] ?? 'Nobody'} holds the lock${queue}.`, tone: 'plain' };
@@ -25,8 +27,11 @@ export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>)
 function presentLineOf(state: StateView, problems: readonly Problem[]): StatusLine | undefined {
   const now = problems.filter(({ when }) => when === 'now');
   const tone = worstOf(now.map(({ severity }) => severity));
-  const [rivals] = tone === 'bad' ? [] : findRivals(state);
-  return rivals ?? (now.length === 0 ? undefined : { text: describeOngoing(now, state), tone });
+  const [alert] = findAlerts(state);
+  const isWorse = ({ severity, verdict, of }: Problem): boolean =>
+    verdict === 'bug' || (severity === 'bad' && of.rule !== alert?.rule && alert?.part !== 'all');
+  if (alert !== undefined && !now.some(isWorse)) return alert;
+  return now.length === 0 ? undefined : { text: describeOngoing(now, state), tone };
 }
 
 /** The worst earlier violations that no fault explains, if there are any. */
@@ -48,18 +53,29 @@ export function violationLineOf(state: StateView): StatusLine | undefined {
   return line.text === '' ? undefined : line;
 }
 
-/** The title of the Verdicts view: the result of the last check, and any earlier violation that no fault explains. */
+/** The title of the Verdicts view: what is violated, then what was, and then what holds. */
 export function verdictLineOf(state: StateView): StatusLine {
   if (state.verdicts.length === 0) return { text: 'No invariant has been checked yet.', tone: 'plain' };
   const problems = summarisedProblemsOf(state);
-  return joinLines(presentLineOf(state, problems) ?? heldLineOf(state, problems), pastLineOf(problems));
+  const present = presentLineOf(state, problems);
+  const past = pastLineOf(problems);
+  if (present !== undefined) return joinLines(present, past);
+  return joinLines(past ?? expectedLineOf(problems), heldLineOf(state, problems));
+}
+
+/** The violations that are over, and that a fault explains. */
+function expectedLineOf(problems: readonly Problem[]): StatusLine | undefined {
+  const [first, ...others] = problems.filter(({ when }) => when === 'earlier');
+  const subject = others.length === 0 ? `${first?.of.rule} was` : `${others.length + 1} invariants were`;
+  return first && { text: `Earlier, ${subject} violated, as expected after a fault.`, tone: 'warn' };
 }
 
 function heldLineOf(state: StateView, problems: readonly Problem[]): StatusLine {
   const { verdicts, checkDelayUs } = state;
   // The invariant that the clocks meet allows several rounds, but an obstacle is known at once.
   if (judgeClocks(state).kind === 'stuck') return { text: 'The clocks need fixing.', tone: 'warn' };
-  const hold = checkDelayUs > 0 ? `held ${describeDuration(checkDelayUs)} ago` : 'hold';
+  const isAgain = problems.some(({ when }) => when === 'earlier');
+  const hold = checkDelayUs > 0 ? 'held at the last check' : isAgain ? 'hold now' : 'hold';
   const undecided = problems.filter(({ when }) => when === 'undecided').length;
   if (undecided > 0)
     return {

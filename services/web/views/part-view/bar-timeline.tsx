@@ -35,7 +35,9 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
   // Two nodes lead for a moment whenever one takes over from the other. That moment is not enlarged.
   const drawnOverlapsOf = (bar: Bar) =>
     overlapsOf(bar, exclusiveBars).filter((one) => exclusive !== 'leads' || rectOf(one).width > minWidth);
-  const hasTwoLeaders = exclusive === 'leads' && exclusiveBars.some((bar) => drawnOverlapsOf(bar).length > 0);
+  const rivals = exclusive === 'leads' ? exclusiveBars.filter((bar) => drawnOverlapsOf(bar).length > 0) : [];
+  const silenceOf = (bar: Bar) => (bar.kind === 'leads' ? store.lanes.silenceAt(bar.node, bar.fromUs) : undefined);
+  const silence = exclusiveBars.map(silenceOf).findLast((state) => state !== undefined);
   return (
     <figure class="ribbons" aria-label="The last minute">
       {members.map(
@@ -52,7 +54,7 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
                 aria-label={`${name}: ${lanes[i]?.length} in the last minute`}
               >
                 {lanes[i]?.map((bar) => (
-                  <g key={`${bar.kind} ${bar.fromUs}`}>
+                  <g key={`${bar.kind} ${bar.fromUs}`} class={silenceOf(bar) && 'silent'}>
                     <rect class={bar.kind} {...rectOf(bar)}>
                       <title>{`${timeOfDay(bar.fromUs)} ${bar.label}`}</title>
                     </rect>
@@ -68,9 +70,10 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
       )}
       <figcaption>
         <span>60 s ago</span>
-        {hasTwoLeaders ? (
+        {rivals.length > 0 || silence ? (
           <span class="key">
-            <KeyItem sample="overlap" text="two leaders" />
+            {rivals.length > 0 && <KeyItem sample="overlap" text="two leaders" />}
+            {silence && <KeyItem sample="wait" text={`pale: ${silence}`} />}
           </span>
         ) : (
           <span>30 s ago</span>

@@ -1,7 +1,7 @@
 /** Says whether one part of the cluster needs attention: its clocks, its elections or its lock. */
 
 import { worstOf } from '../../../../shared/checkers/standing.ts';
-import { findRivals } from '../../../../shared/monitor/frames/leaders.ts';
+import { findAlerts } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
 import { describeAbsent } from '../../data/analysis/conditions.ts';
@@ -28,11 +28,11 @@ export interface PartStatus extends StatusLine {
  * causes, and its verdicts arrive only once a second.
  */
 export function partStatusOf(state: StateView, part: Part, problem?: string): PartStatus {
-  const rivals = findRivals(state);
+  const alerts = findAlerts(state);
   const own =
-    rivals.find((one) => one.part === part) ??
+    alerts.find((one) => one.part === part || one.part === 'all') ??
     (problem === undefined ? undefined : { text: `${problem}.`, tone: 'warn' as const });
-  const seen = own ?? rivals[0];
+  const seen = own ?? alerts[0];
   const { name, rules } = parts[part];
   // Every view shows a bug. Two leaders are the cause of what a view sees in its own part.
   const problems = summarisedProblemsOf(state).filter(
@@ -43,7 +43,7 @@ export function partStatusOf(state: StateView, part: Part, problem?: string): Pa
   const ongoing = problems.filter(({ when, verdict }) => when === 'now' && (own === undefined || verdict === 'bug'));
   const tone = worstOf([seen?.tone ?? 'good', ...problems.map(({ severity }) => severity)]);
   const sentences = [
-    tone === 'good' || tone === 'plain' ? `No problems with ${name}.` : seen?.text,
+    seen?.text ?? ((tone === 'good' || tone === 'plain') && `No problems with ${name}.`),
     describeOngoing(ongoing, state),
     ongoing[0]?.verdict !== 'bug' && describeUnexplained(problems),
   ];

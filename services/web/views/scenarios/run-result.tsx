@@ -5,7 +5,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { splitByStanding } from '../../../../shared/checkers/standing.ts';
-import { findRivals } from '../../../../shared/monitor/frames/leaders.ts';
+import { findAlerts } from '../../../../shared/monitor/frames/leaders.ts';
 import { copyText } from '../../components/input/clipboard.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
@@ -29,7 +29,7 @@ export function RunResultPanel() {
   const result = runResult.value;
   if (result === undefined) return <p class="soft">The simulation is still running…</p>;
   const { wrongNow, wrongEarlier, undecided } = splitByStanding(result.verdicts);
-  const hasRivals = store.shown.value !== undefined && findRivals(store.shown.value).length > 0;
+  const hasAlert = store.shown.value !== undefined && findAlerts(store.shown.value).length > 0;
   const violations = [...wrongNow, ...wrongEarlier];
   return (
     <section aria-label="Result">
@@ -58,7 +58,7 @@ export function RunResultPanel() {
             </span>
           </li>
         ))}
-        {violations.length + undecided.length === 0 && !hasRivals && (
+        {violations.length + undecided.length === 0 && !hasAlert && (
           <li class="good">
             <statusIcons.good />
             all {result.verdicts.length} invariants held

@@ -34,11 +34,6 @@ export function Verdicts() {
   const earlier = problems.filter(({ when }) => when === 'earlier');
   const expected = earlier.filter(({ verdict }) => verdict === 'expected-violation');
   const subject = pluralise(held.length, held.length < state.verdicts.length ? 'other invariant' : 'invariant');
-  // The title's "all hold" includes those that were violated earlier.
-  const [one, several] =
-    tone === 'good' && earlier.length > 0
-      ? ['has no recorded violation', 'have no recorded violation']
-      : ['holds', 'hold'];
   return (
     <div class="verdicts-view">
       <section class="panel" aria-labelledby="verdicts-title">
@@ -68,7 +63,7 @@ export function Verdicts() {
           tone={tone === 'good' ? 'good' : 'plain'}
           verdicts={held}
           isOpen={problems.every(({ when }) => when === 'undecided')}
-          text={`${subject} ${held.length === 1 ? one : several}`}
+          text={`${subject} ${held.length === 1 ? 'holds' : 'hold'}`}
         />
       </section>
       <Incidents incidents={incidents.slice(-maxIncidents)} />

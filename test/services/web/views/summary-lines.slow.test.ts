@@ -21,11 +21,14 @@ function linesOf(edits, untilS) {
   return lines;
 }
 
-it('is orange after the clocks have jumped, and then green again', () => {
+it('is orange after the clocks have jumped, and then names that violation first', () => {
   const lines = linesOf(['6s step kmc 400ms', '6s step mit -300ms'], 20);
   expect(lines.map(({ tone }) => tone)).toContain('warn');
   expect(lines.map(({ tone }) => tone)).not.toContain('bad');
-  expect(lines.at(-1)).toMatchObject({ tone: 'good', text: expect.stringMatching(/^All \d+ invariants hold\.$/) });
+  expect(lines.at(-1)).toMatchObject({
+    tone: 'warn',
+    text: expect.stringMatching(/^Earlier, .* All \d+ invariants hold now\.$/),
+  });
 });
 
 it('claims no past violation while a crashed leader is replaced', () => {
@@ -34,7 +37,5 @@ it('claims no past violation while a crashed leader is replaced', () => {
   expect(texts.at(-1)).toMatch(/^All \d+ invariants hold\.$/);
 });
 
-it('does not report the disagreement after a crash beside the new leader', () => {
-  const lines = linesOf(['5.7s kill master'], 8).filter(({ text }) => text.includes('no agreement'));
-  expect(new Set(lines.map(({ leader }) => leader))).toEqual(new Set([null]));
-});
+it('reports no disagreement while the election after a crash runs', () =>
+  expect(linesOf(['5.7s kill master'], 8).filter(({ text }) => text.includes('no agreement'))).toEqual([]));

@@ -98,15 +98,14 @@ const factsOf = ({ tone, text }) => [
 ];
 
 it.each([
-  ['expected-violation', undefined, 'good', 'All is well', 'All 2'],
   [
     'inconclusive',
     undefined,
     'warn',
     'All is well | Earlier | a.rule | possibly | bug | : first.',
-    'All 2 | Earlier | a.rule | possibly | bug',
+    'Earlier | a.rule | possibly | bug | All 2',
   ],
-  ['bug', undefined, 'bad', 'All is well | Earlier | a.rule | bug | : first.', 'All 2 | Earlier | a.rule | bug'],
+  ['bug', undefined, 'bad', 'All is well | Earlier | a.rule | bug | : first.', 'Earlier | a.rule | bug | All 2'],
   ['expected-violation', 'expected-violation', 'warn', 'Expected', 'Expected'],
   ['inconclusive', 'inconclusive', 'warn', 'Possibly | bug', 'Possibly | bug'],
   ['bug', 'bug', 'bad', 'a.rule | bug | : now.', 'bug'],

@@ -25,7 +25,10 @@ it.each([
   const edits = [`8s partition ${sides} 8s`];
   const groups = listGroupsAfter(edits);
   expect(groups.map(({ cause, problems }) => [cause, problems.map(({ of }) => of.rule).sort()])).toEqual([
-    [expect.stringContaining('The network was partitioned'), ['election.one-leader', 'mutex.exclusion']],
+    [
+      expect.stringContaining('The network was partitioned'),
+      ['election.agreement', 'election.one-leader', 'mutex.exclusion'],
+    ],
   ]);
 });
 

@@ -18,13 +18,12 @@ it.each([
   [[], 'plain', 'No invariant has been checked yet.'],
   [[held, atRisk], 'good', 'All 2 invariants hold.'],
   [[held, undecided], 'plain', '1 of 2 invariants cannot be decided, and the rest hold.'],
-  [[held, earlier], 'good', 'All 2 invariants hold.'],
   [
     [held, { ...undecided, isViolated: true }],
     'warn',
-    'All 2 invariants hold. Earlier, mutex.b was violated, possibly by a bug.',
+    'Earlier, mutex.b was violated, possibly by a bug. All 2 invariants hold now.',
   ],
-  [[held, bug], 'bad', 'All 2 invariants hold. Earlier, mutex.b was violated by a bug.'],
+  [[held, bug], 'bad', 'Earlier, mutex.b was violated by a bug. All 2 invariants hold now.'],
   [[now, earlier, held], 'warn', 'Expected after a fault: a violation.'],
   [
     [now, { ...now, rule: 'mutex.exclusion' }],
@@ -39,6 +38,13 @@ it.each([
   expect(verdictLineOf(state)).toEqual({ tone, text });
   if (kinds.length > 0)
     expect([partStatusOf(state, 'lock').tone, statusLineOf(state, () => undefined, 0).tone]).toEqual([tone, tone]);
+});
+
+it('names an expected violation that is over, which the other views leave out', () => {
+  const state = stateView({ verdicts: [held, earlier].map((kind, i) => ({ rule: `mutex.${'ab'[i]}`, ...kind })) });
+  const text = 'Earlier, mutex.b was violated, as expected after a fault. All 2 invariants hold now.';
+  expect(verdictLineOf(state)).toEqual({ tone: 'warn', text });
+  expect([partStatusOf(state, 'lock').tone, statusLineOf(state, () => undefined, 0).tone]).toEqual(['good', 'good']);
 });
 
 it('has a title for the violation of each invariant', () =>
