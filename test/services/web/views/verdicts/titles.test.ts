@@ -51,7 +51,7 @@ it('has a title for the violation of each invariant', () =>
   expect(Object.keys(violationTitles).sort()).toEqual(Object.keys(invariantDescriptions).sort()));
 
 it.each([
-  [held, '2 s ago'],
+  [held, 'held at the last check'],
   [now, 'at the last check'],
 ])('says that a check is late (%#)', (kind, text) =>
   expect(verdictLineOf(stateView({ verdicts: [{ ...kind, rule: 'mutex.a' }], checkDelayUs: 2e6 })).text).toContain(
