@@ -25,6 +25,7 @@ export type Spread =
         | 'restarts'
         | 'resumption'
         | 'heal'
+        | 'fault-end'
         | 'thaw';
       readonly us: number;
       readonly nodes: Ids;
@@ -60,6 +61,7 @@ function describeSpread(spread: Spread, nameOf: NameOf): string {
     restarts: `The clocks were up to ${span} apart when ${names} came back`,
     resumption: `The clocks were ${span} apart when the synchronisation was resumed`,
     heal: `The clocks were ${span} apart when the network was healed`,
+    'fault-end': `The clocks were ${span} apart when a link fault ended`,
     thaw: `The clocks were ${span} apart when a frozen clock ran again`,
   }[spread.kind];
 }

@@ -42,6 +42,6 @@ export function expectTrueArithmetic({ steps }) {
     .map((line) => ({ line, values: line.split(/ [=≈] /).flatMap((side) => calculate(side) ?? []) }))
     .filter(({ values }) => values.length > 1);
   for (const { line, values } of equations)
-    expect(Math.max(...values) - Math.min(...values), line).toBeLessThanOrEqual(line.includes('≈') ? 0.5 : 1e-6);
+    expect(Math.max(...values) - Math.min(...values), line).toBeLessThanOrEqual((line.includes('≈') ? 0.5 : 0) + 1e-6);
   return equations.length;
 }

@@ -5,6 +5,7 @@ import { draftCorrection, explainCorrection } from '../../../shared/monitor/step
 import { convergenceTeller } from '../../../shared/monitor/steps/clocks/teller.ts';
 import { errorAt, pendingAt } from '../../../shared/runtime/oracle.ts';
 import { expectTrueArithmetic, plain } from '../sim/stories.ts';
+import { cutLinksAt } from './change-facts.ts';
 import { areSame, arrowChecks, expectTrueFacts, expectTrueStep } from './fact-oracle.ts';
 import { arrowsIn, expectRecordedArrows, limitsAt, trueStateAt } from './journal-run.ts';
 
@@ -399,9 +400,10 @@ export function expectTrueConvergence(run, convergence) {
     jump: were((nodes) => nodes.length === 1 && areSame(nodes, stepped)),
     restart: were((nodes) => haveReturned(nodes, firstUs)),
     restarts: ({ us, nodes }) => isSpread(us, peakUs) && haveReturned(nodes, samples.at(-1).atUs),
-    heal: were(() =>
+    heal: were(() => cutLinksAt(run, fromUs - 1).length > 0 && cutLinksAt(run, fromUs).length === 0),
+    'fault-end': were(() =>
       run.edits.some((edit) => {
-        const [, at, lasts = '0s'] = /^(\S+) (?:heal|lose \S+ \S+ (\S+).*)$/.exec(edit) ?? [];
+        const [, at, lasts = '0s'] = /^(\S+) (?:heal|(?:lose|delay) \S+ \S+ (\S+).*)$/.exec(edit) ?? [];
         return at !== undefined && Math.abs(amountIn(at) + amountIn(lasts) - fromUs) < 1e5;
       }),
     ),

@@ -137,14 +137,25 @@ function ringChecks(run, episode, messages, arrows, marks) {
   };
 }
 
-/** The messages of an election are those of any election algorithm that were sent while it lasted. */
-const messagesOf = (run, { fromUs, toUs }) =>
-  run.messages.filter(
+/** No election ends with a shorter silence. */
+const minSilenceUs = 400_000;
+
+/**
+ * The messages of an election are those of any election algorithm that were sent while it lasted. What an overdue
+ * message sets off after the silence at its end belongs to no election.
+ */
+function messagesOf(run, { fromUs, toUs, messages = [] }) {
+  const all = run.messages.filter(
     ({ message, sentUs }) =>
       /^(bully|ring|chang-roberts|hirschberg-sinclair|timed)\./.test(message.kind) &&
       fromUs <= sentUs &&
       sentUs <= toUs,
   );
+  const [counted, [next]] = [all.slice(0, messages.length), all.slice(messages.length)];
+  const isOverdue = ({ to, endUs }) =>
+    to === next.from && endUs === next.sentUs && endUs - counted.at(-1).sentUs > minSilenceUs;
+  return next !== undefined && counted.some(isOverdue) ? counted : all;
+}
 
 /** `expectTrueChanges` checks the journal's changes. An episode may have an earlier state of its cause. */
 const changeChecks = ({ journal }, { cause }) => ({

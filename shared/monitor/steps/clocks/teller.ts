@@ -47,7 +47,14 @@ function findSpread(convergence: Convergence): Spread {
   if (origin === 'restart' && nodes.length > 1) return { kind: 'restarts', us: peakUs, nodes };
   if (origin !== 'repair') return { kind: origin, us, nodes };
   if (cause?.kind === 'switched') return { kind: 'resumption', us, nodes };
-  return { kind: cause?.kind === 'healed' ? 'heal' : 'thaw', us, nodes };
+  if (cause?.kind !== 'healed') return { kind: 'thaw', us, nodes };
+  return {
+    kind: cause.ended?.some((event) => event.kind === 'link.shaped' && event.verb === 'partition')
+      ? 'heal'
+      : 'fault-end',
+    us,
+    nodes,
+  };
 }
 
 /** `null` if the clocks were never apart, or are left apart as their cause says. */

@@ -151,6 +151,7 @@ const table = [
   ['convergence', 'The clocks were 500 ms apart when p came back', spread('restart')],
   ['convergence', 'The clocks were 500 ms apart when the synchronisation was resumed', spread('resumption')],
   ['convergence', 'The clocks were 500 ms apart when the network was healed', spread('heal')],
+  ['convergence', 'The clocks were 500 ms apart when a link fault ended', spread('fault-end')],
   ['convergence', 'The clocks were 500 ms apart when a frozen clock ran again', spread('thaw')],
   ['offset-key', 'A clock that is ahead of true time has a positive offset'],
   ['device-key', 'A dashed curve is a device'],
