@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/protocol.ts';
 import { type ClockLimits, type ConfiguredClocks, clockLimitsOf } from '../../runtime/clock-limits.ts';
-import { initialClusterState, nextClusterState, stateOf } from '../../runtime/cluster-state.ts';
+import { type ClusterState, stateOf } from '../../runtime/cluster-state.ts';
 import { type HistoryEvent, isNote } from '../../runtime/history.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import { LockFacts, type LockSettings } from '../lock/facts.ts';
@@ -28,8 +28,6 @@ export class RecentPast {
   /** The cutters see the lock as it was before each event. */
   readonly lock: LockFacts;
   readonly clockSettings: ConfiguredClocks;
-  /** The state after the newest event. */
-  state = initialClusterState;
   /** The algorithms of the newest switch, or those with which the cluster started. */
   setup: SetupView | null = null;
   /** Before this time, the events of some nodes are missing. The journal begins here. */
@@ -44,6 +42,11 @@ export class RecentPast {
     this.nodes = nodes;
     this.members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
     this.lock = new LockFacts(this.members, lock);
+  }
+
+  /** The state after the newest event. `lock.state` is the one before it. */
+  get state(): ClusterState {
+    return this.lock.next;
   }
 
   get clockLimits(): ClockLimits {
@@ -74,7 +77,7 @@ export class RecentPast {
     // A late console learns from the node's next clock segment whether it leads.
     if (kind !== 'node.started' && !isNote(kind) && this.bars.bars(node, 'up').length === 0) this.bars.recordGap(event);
     this.bars.addEvent(event);
-    this.state = nextClusterState(this.state, event);
+    this.lock.prepare(event);
     if (kind === 'clock.line') return;
     this.#events[this.#eventCount % maxRecentEvents] = event;
     this.#eventCount += 1;

@@ -1,9 +1,10 @@
 /** Writes the journal of a whole history, event by event: a scenario's run, or a file that is replayed. */
 
 import { RunChecker } from '../../checkers/run-checker.ts';
-import { type NodeState, notedState } from '../../core/node-state.ts';
+import type { NodeState } from '../../core/node-state.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { TrueTime } from '../../core/time.ts';
+import { stateOf } from '../../runtime/cluster-state.ts';
 import { type HistoryEvent, isCommandNote } from '../../runtime/history.ts';
 import { settingsOf } from '../../runtime/node/setup.ts';
 import { electionConfigOf, mutexConfigOf } from '../../runtime/tuning.ts';
@@ -30,8 +31,6 @@ export class RunJournal {
   readonly #ownsChecker: boolean;
   /** The next one is last. */
   readonly #notes: TimelineNote[];
-  readonly #incarnations = new Map<NodeId, number>();
-  readonly #states = new Map<NodeId, NodeState>();
   #hasAbsentNode = false;
   #nextAdvanceUs = 0;
 
@@ -47,12 +46,11 @@ export class RunJournal {
     this.writer.assumeSetup(firstSetupOf(scenario));
   }
 
-  readonly stateOf = (node: NodeId): NodeState => this.#states.get(node) ?? 'starting';
+  readonly stateOf = (node: NodeId): NodeState => stateOf(this.writer.lockFacts.state, node);
 
   /** Takes the entries that the checkers get (`createCheckedFilter`) and the notes of commands, in order of true time. */
   observe(event: HistoryEvent): void {
     this.#passTo(event.trueUs);
-    if (event.kind === 'node.started') this.#incarnations.set(event.node, event.incarnation);
     if (this.#ownsChecker && !isCommandNote(event.kind)) this.#checker.observe(event);
     this.#write(event);
   }
@@ -63,8 +61,7 @@ export class RunJournal {
    */
   observeWithoutPicture(event: HistoryEvent): void {
     this.#passTo(event.trueUs);
-    if (!isAboutLock(event)) return;
-    if (this.#hasAbsentNode && event.kind !== 'clock.line') this.writer.observe(event);
+    if (this.#hasAbsentNode && event.kind !== 'clock.line' && isAboutLock(event)) this.writer.observe(event);
     else this.writer.lockFacts.addEvent(event);
   }
 
@@ -79,7 +76,7 @@ export class RunJournal {
   #passTo(trueUs: number): void {
     for (let note = this.#notes.at(-1); note && dueTimeOf(note) <= trueUs; note = this.#notes.at(-1)) {
       this.#notes.pop();
-      const incarnation = this.#incarnations.get(note.node);
+      const incarnation = this.writer.lockFacts.state.processes.get(note.node)?.incarnation;
       const header = { seq: 0, incarnation: incarnation ?? 0, clockUs: note.trueUs, lamport: 0 };
       if (incarnation !== undefined || isCommandNote(note.kind)) this.#write({ ...header, ...note } as HistoryEvent);
     }
@@ -89,11 +86,11 @@ export class RunJournal {
   }
 
   #write(event: HistoryEvent): void {
-    const { kind, node } = event;
-    const state = kind === 'node.started' ? 'running' : kind === 'node.stopped' ? 'down' : notedState(event);
-    if (state !== undefined)
-      this.#hasAbsentNode = [...this.#states.set(node, state).values()].some((one) => one !== 'running');
+    const { lockFacts } = this.writer;
+    const before = lockFacts.state.processes;
     this.writer.observe(event);
+    const { processes } = lockFacts.state;
+    if (processes !== before) this.#hasAbsentNode = [...processes.values()].some(({ state }) => state !== 'running');
   }
 
   #advanceTo(atUs: number): void {

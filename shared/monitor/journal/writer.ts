@@ -109,7 +109,7 @@ export class JournalWriter {
     const isComplete = event.trueUs >= this.#past.sinceUs || (this.#isContinued && isInOutline(event));
     if (isComplete) for (const cutter of this.#cutters) cutter.observe?.(event);
     else this.#convergences.observe(event);
-    this.lockFacts.addEvent(event);
+    this.lockFacts.advance(event);
   }
 
   /** Call this at least once a second of the history. `elections` are the recent ones of a checker that has its events. */

@@ -135,6 +135,8 @@ export class LockFacts {
   readonly config: MutexConfig;
   readonly tokens = new TokenTrail();
   state = initialClusterState;
+  /** The state after the entry that `prepare` has taken. Between two entries, it is `state`. */
+  next = initialClusterState;
   /** `undefined` if the cluster has a fixed leader. */
   election: ElectionConfig | undefined;
   /** When a member last entered, left or started, or a new lock or term began. */
@@ -164,9 +166,18 @@ export class LockFacts {
 
   /** Takes every entry of the history, also the console's notes. */
   addEvent(event: HistoryEvent): void {
-    const member = this.#members.get(event.node);
-    if (member !== undefined && isAboutLock(event)) this.#addOwn(member, event);
-    this.state = nextClusterState(this.state, event);
+    this.prepare(event);
+    this.advance(event);
+  }
+
+  /** The two halves of `addEvent`, for a caller that compares the state before and after the entry. */
+  prepare(event: HistoryEvent): void {
+    this.next = nextClusterState(this.state, event);
+  }
+  advance(event: HistoryEvent): void {
+    const member = isAboutLock(event) ? this.#members.get(event.node) : undefined;
+    if (member !== undefined) this.#addOwn(member, event);
+    this.state = this.next;
   }
 
   #addOwn(member: MemberFacts, event: HistoryEvent): void {
@@ -214,7 +225,7 @@ export class LockFacts {
   /** A history that begins late has no election, and a fixed leader is never elected. */
   #takeLeaderFrom(member: MemberFacts, segment: EventOf<'clock.line'>): void {
     for (const elected of leaderIn(segment)) {
-      this.state = nextClusterState(this.state, { ...segment, ...elected } as HistoryEvent);
+      this.next = nextClusterState(this.next, { ...segment, ...elected } as HistoryEvent);
       member.acceptTerm(String(segment.term), member.startedUs);
     }
   }

@@ -2,12 +2,12 @@
 
 import { Copies } from '../../../../../shared/checkers/copies.ts';
 import { countedNameOf, fullNameOf } from '../../../../../shared/core/message-names.ts';
-import { notedState } from '../../../../../shared/core/node-state.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../../../shared/core/time.ts';
 import type { ServerFrame, SetupView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { firstSetupOf } from '../../../../../shared/monitor/journal/run-journal.ts';
 import { listCommandNotes } from '../../../../../shared/monitor/journal/timeline-notes.ts';
 import { describeMissing } from '../../../../../shared/monitor/sentences/gaps.ts';
+import { initialClusterState, nextClusterState, stateOf } from '../../../../../shared/runtime/cluster-state.ts';
 import {
   type HistoryEvent,
   isCommandNote,
@@ -35,7 +35,7 @@ export class Recording implements RunSource {
   readonly #feed: MonitorFeed;
   readonly #counts = new Map<string, { -readonly [K in keyof MessageCount]: number }>();
   readonly #copies = new Copies();
-  readonly #running = new Set<number>();
+  #state = initialClusterState;
   #deliveredCount = 0;
   #now = 0 as TrueTime;
 
@@ -132,12 +132,10 @@ export class Recording implements RunSource {
       if (needsSnapshot(event)) this.#now = event.trueUs;
       this.#feed.deliver(event, event.kind === 'node.started' && event.role === 'member' ? this.#setup : undefined);
       if (!this.#copies.observe(event)) this.#count(event);
-      const state = notedState(event);
-      if (event.kind === 'node.started' || state === 'running') this.#running.add(event.node);
-      else if (event.kind === 'node.stopped' || state !== undefined) this.#running.delete(event.node);
+      this.#state = nextClusterState(this.#state, event);
     }
     for (const node of this.#feed.monitor.nodes)
-      if (this.#running.has(node.id)) this.#feed.reportWatermark(node, this.#now);
+      if (stateOf(this.#state, node.id) === 'running') this.#feed.reportWatermark(node, this.#now);
     return this.#feed.frames(this.#now, this.#counts);
   }
 
