@@ -1,6 +1,8 @@
 /** Records the commands, and the changes of nodes and clocks. `link-changes.ts` finds those of the network. */
 
-import { isSilent, type NodeState } from '../../core/node-state.ts';
+import { isSilent } from '../../core/node-state.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { stateOf } from '../../runtime/cluster-state.ts';
 import { type EventOf, type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
 import { type CommandNote, type ConsoleEvent, type ConsoleEventOf, toRecord } from '../frames/records.ts';
 import { AwaitedEffects, effectsOf } from './awaited-effects.ts';
@@ -16,8 +18,6 @@ const minStallUs = 1_500_000;
 
 export class ChangeCutter implements Cutter {
   readonly #past: RecentPast;
-  /** The state of each node after its last event, and the process that last ran. */
-  readonly #nodes = new Map<number, { readonly state: NodeState; readonly incarnation: number }>();
   readonly #awaited = new AwaitedEffects();
   /** The commands that have no result yet, by their numbers. */
   readonly #unanswered = new Map<number, CommandNote>();
@@ -49,10 +49,10 @@ export class ChangeCutter implements Cutter {
 
   /** Takes a command that is not for the links. */
   recordCommand(command: CommandNote): void {
-    const { nodes, bars } = this.#past;
+    const { nodes, state } = this.#past;
     if (this.#explainEarlier(command)) return;
     const ids = command.nodes.length > 0 ? command.nodes : nodes.map(({ id }) => id);
-    this.#awaited.add(command, new Map(ids.map((id) => [id, bars.stateOf(id)])));
+    this.#awaited.add(command, new Map(ids.map((id) => [id, stateOf(state, id as NodeId)])));
     if (command.number === undefined) this.list(command);
     else this.#unanswered.set(command.number, command);
   }
@@ -95,20 +95,20 @@ export class ChangeCutter implements Cutter {
   }
 
   observe(event: HistoryEvent): void {
-    const { kind, node, incarnation, trueUs } = event;
+    const { kind, node, trueUs } = event;
     if (isMessageEvent(kind)) return;
     if (kind === 'election.started') this.#electionUs = trueUs;
     if (kind === 'election.elected' && event.leader === node) this.#wonUs = trueUs;
     else if (kind === 'election.elected') this.#findRejoin(event);
     if (kind === 'clock.fault' || kind === 'node.lies') this.record('clock-fault', event);
     if (kind === 'node.unswitched') this.#awaited.cancel(({ verb }) => verb === 'switch');
-    const before = this.#nodes.get(node);
-    const state = this.#past.bars.stateOf(node);
+    const before = this.#past.lock.state.processes.get(node);
+    const after = this.#past.state.processes.get(node);
     if (kind === 'heartbeat.stalled' && before?.state === 'running') this.#findStall(event);
-    if (state === before?.state && kind !== 'node.started') return;
-    if (state === 'starting') return;
-    this.#nodes.set(node, { state, incarnation });
-    if (state === 'down') this.record(kind === 'node.stopped' && event.how === 'left' ? 'stopped' : 'crashed', event);
+    if (after === undefined) return;
+    const { state, incarnation } = after;
+    if (state === before?.state && incarnation === before.incarnation && kind !== 'node.started') return;
+    if (state === 'down') this.record(after.stop?.how === 'left' ? 'stopped' : 'crashed', event);
     else if (isSilent(state)) this.record(state, event);
     // The first event that a late console has of a node, or a start that was inferred from it, changes nothing.
     else if (before === undefined) {
@@ -191,7 +191,7 @@ export class ChangeCutter implements Cutter {
     const stall: Change =
       others.length === 0 ? { ...crash, kind: 'unreachable' } : this.add('unreachable', own.trueUs, [own]);
     journal.putChange(others.length === 0 ? stall : withEvents(crash, others));
-    const run = bars.bars(node, 'up').at(-2);
+    const run = bars.bars(node, 'up').findLast(({ toUs }) => Number.isFinite(toUs));
     if (run !== undefined) run.stateAfter = 'unreachable';
     for (const episode of journal.episodes) {
       if (episode.kind !== 'election' || episode.toUs < own.trueUs) continue;
