@@ -2,15 +2,15 @@
 import type { NodeState } from '../../../shared/core/node-state.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
+import type { Waits } from '../../../shared/monitor/frames/waits.ts';
+import { firstSetupOf, type RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
+import { findWaits } from '../../../shared/monitor/lock/find-waits.ts';
 import {
   describeFaults,
   describeTransit,
   describeWaiting,
   explainWaits,
-  type Waits,
-} from '../../../shared/monitor/frames/waits.ts';
-import { firstSetupOf, type RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
-import { findWaits } from '../../../shared/monitor/lock/find-waits.ts';
+} from '../../../shared/monitor/sentences/waits.ts';
 import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { countsAsActive } from '../../../shared/runtime/faults/active-link-faults.ts';
 import { expandTimeline } from '../../../shared/runtime/faults/intervals.ts';

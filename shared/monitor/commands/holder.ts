@@ -4,7 +4,7 @@
  */
 import { findNode, foldName, type NamedNode } from '../../core/text/names.ts';
 import type { NodeView, StateView } from '../frames/live-frames.ts';
-import { explainWaits } from '../frames/waits.ts';
+import { explainWaits } from '../sentences/waits.ts';
 
 type Cluster = Pick<StateView, 'nodes' | 'mutex' | 'leader'>;
 

@@ -3,10 +3,10 @@
 import { describeDuration } from '../../core/text/duration.ts';
 import type { NameOf } from '../../core/text/names.ts';
 import { formatAll, pluralise } from '../../core/text/plural.ts';
-import { describeWaits } from '../frames/waits.ts';
 import type { Crash, Crowd, LockEntry, LockStep, Overlap } from '../journal/episodes.ts';
 import { findRecovery, hasEntered } from '../journal/lock-record.ts';
 import { formatTimeSpan } from './format.ts';
+import { describeWaits } from './waits.ts';
 
 export const listNodes = (entries: readonly LockEntry[], nameOf: NameOf): string =>
   formatAll(entries.map(({ node }) => nameOf(node)));

@@ -5,10 +5,11 @@ import type { NameOf } from '../../../../shared/core/text/names.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { absentNodesOf, describeObstacle } from '../../../../shared/monitor/frames/waits.ts';
+import { absentNodesOf } from '../../../../shared/monitor/frames/waits.ts';
 import type { LockEntry as Entry, Overlap } from '../../../../shared/monitor/journal/episodes.ts';
 import { hasEnded, hasEntered } from '../../../../shared/monitor/journal/lock-record.ts';
 import { hasCoordinator } from '../../../../shared/monitor/sentences/algorithms.ts';
+import { describeObstacle } from '../../../../shared/monitor/sentences/waits.ts';
 import { findDeadlock, findLongWait } from '../../data/analysis/conditions.ts';
 import { isStalled, presentScene, type Scene } from './scene.ts';
 

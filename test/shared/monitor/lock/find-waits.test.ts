@@ -3,9 +3,9 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { findDeadlock } from '../../../../services/web/data/analysis/conditions.ts';
 import { sourceOf } from '../../../../services/web/views/lock/source.ts';
 import { locks } from '../../../../shared/algorithms/locks/index.ts';
-import { describeWaits, explainWaits } from '../../../../shared/monitor/frames/waits.ts';
 import { toLogSentence } from '../../../../shared/monitor/sentences/events.ts';
 import { describeLockStep } from '../../../../shared/monitor/sentences/lock.ts';
+import { describeWaits, explainWaits } from '../../../../shared/monitor/sentences/waits.ts';
 import { storeAfterFile } from '../../../helpers/browser/simulated-store.ts';
 
 const file = (span, mutex, timeline, ...more) =>

@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { presentScene } from '../../../../../services/web/views/lock/scene.ts';
 import { entriesUpTo } from '../../../../../services/web/views/lock/source.ts';
-import { explainWaits } from '../../../../../shared/monitor/frames/waits.ts';
 import { toLogSentence } from '../../../../../shared/monitor/sentences/events.ts';
 import { describeCrash, describeLockStep } from '../../../../../shared/monitor/sentences/lock.ts';
+import { explainWaits } from '../../../../../shared/monitor/sentences/waits.ts';
 import { tellEntry } from '../../../../helpers/browser/lock-entries.ts';
 import { storeAfter } from '../../../../helpers/browser/simulated-store.ts';
 

@@ -9,8 +9,8 @@ import {
 import { entriesUpTo, sourceOf } from '../../../../../services/web/views/lock/source.ts';
 import { lockLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
 import { describeFaults, partStatusOf } from '../../../../../services/web/views/part-view/part-status.ts';
-import { explainWaits } from '../../../../../shared/monitor/frames/waits.ts';
 import { describeLockStep } from '../../../../../shared/monitor/sentences/lock.ts';
+import { explainWaits } from '../../../../../shared/monitor/sentences/waits.ts';
 import { ownMessagesOf } from '../../../../../shared/monitor/steps/lock/entry.ts';
 import { switchable } from '../../../../../shared/runtime/node/switch-arguments.ts';
 import { layOutInOrder } from '../../../../../shared/simulation/diagram/in-order.ts';
