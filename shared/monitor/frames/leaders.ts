@@ -8,6 +8,7 @@ import { isSilent } from '../../core/node-state.ts';
 import { compareTerms, parseTerm, termNumberOf } from '../../core/protocol.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import { noMemberTitle } from '../../runtime/sentences/clock-agreement.ts';
+import { describeHolders } from '../sentences/waits.ts';
 import type { NodeView, StateView } from './live-frames.ts';
 import { absentNodesOf, waitsFor } from './waits.ts';
 
@@ -50,9 +51,6 @@ export function granteeOf({ mutex }: Pick<StateView, 'mutex'>): string | undefin
   return absentNodesOf(obstacle).find(isAwaited);
 }
 
-export const describeOverlap = (holders: readonly string[]): string =>
-  `${formatAll(holders)} hold the lock at the same time`;
-
 /**
  * Two leaders, two holders of the lock, or no running member. A state shows them before any verdict does, because the
  * checks run behind it and allow an election to finish. No summary may be green while `findAlerts` finds any.
@@ -77,7 +75,7 @@ function findNoMember({ nodes }: Checked): readonly Alert[] {
 
 function findHolders(state: Members): readonly Alert[] {
   const holders = holdersOf(state);
-  const text = `${describeOverlap(holders)}. That violates mutual exclusion.`;
+  const text = `${describeHolders(holders)}. That violates mutual exclusion.`;
   return holders.length < 2 ? [] : [{ part: 'lock', rule: 'mutex.exclusion', text, tone: 'bad' }];
 }
 

@@ -3,6 +3,7 @@
 import type { NameOf } from '../../core/text/names.ts';
 import { convergenceWordings } from './convergence.ts';
 import { electionWordings } from './election.ts';
+import { lockWordings } from './lock.ts';
 import { stepWordings } from './node-steps.ts';
 import { partitionWordings } from './partition.ts';
 import { readingWordings } from './readings.ts';
@@ -11,6 +12,7 @@ import type { FactOf } from './wordings.ts';
 
 const wordings = {
   ...stepWordings,
+  ...lockWordings,
   ...electionWordings,
   ...partitionWordings,
   ...convergenceWordings,

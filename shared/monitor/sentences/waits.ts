@@ -10,8 +10,24 @@ const canReturn = (state: NodeState): boolean => state === 'paused' || state ===
 
 const maxNames = 4;
 const maxClauses = 4;
-export const formatNames = (names: readonly string[]): string =>
+const formatNames = (names: readonly string[]): string =>
   names.length > maxNames ? `${names.length} nodes` : formatAll(names);
+
+/** `grantee` is a member that does not run, and whose grant the coordinator has not taken back. */
+export function describeHolders(names: readonly string[], { isPast = false, grantee = '' } = {}): string {
+  const who = formatNames(names) || 'Nobody';
+  if (names.length > 1)
+    return isPast ? `${who} held the lock at the same time` : `${who} hold the lock at the same time`;
+  if (isPast) return `${who} held the lock`;
+  return names.length === 0 && grantee !== '' ? `The lock is still granted to ${grantee}` : `${who} holds the lock`;
+}
+
+/** `kmc and mit are waiting` */
+export function describeQueue(names: readonly string[], { isPast = false, nobody = 'nobody' } = {}): string {
+  const who = formatNames(names) || nobody;
+  if (names.length > 1) return isPast ? `${who} were waiting` : `${who} are waiting`;
+  return isPast ? `${who} was waiting` : `${who} is waiting`;
+}
 
 /** `GRANT from master`, or `the TOKEN`. */
 export const describeAwaited = ({ message, from }: Pick<WaitView, 'message' | 'from'>): string =>

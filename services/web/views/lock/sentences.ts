@@ -9,29 +9,22 @@ import { absentNodesOf } from '../../../../shared/monitor/frames/waits.ts';
 import type { LockEntry as Entry, Overlap } from '../../../../shared/monitor/journal/episodes.ts';
 import { hasEnded, hasEntered } from '../../../../shared/monitor/journal/lock-record.ts';
 import { hasCoordinator } from '../../../../shared/monitor/sentences/algorithms.ts';
-import { describeObstacle } from '../../../../shared/monitor/sentences/waits.ts';
+import { describeHolders, describeObstacle, describeQueue } from '../../../../shared/monitor/sentences/waits.ts';
 import { findDeadlock, findLongWait } from '../../data/analysis/conditions.ts';
 import { isStalled, presentScene, type Scene } from './scene.ts';
 
-const maxNames = 4;
-const namesOf = (entries: readonly Entry[], nameOf: NameOf): string =>
-  entries.length > maxNames ? `${entries.length} nodes` : formatAll(entries.map(({ node }) => nameOf(node)));
+const namesOf = (entries: readonly Entry[], nameOf: NameOf): readonly string[] =>
+  entries.map(({ node }) => nameOf(node));
 
-/** `grantee` is a node that is down, and whose grant the coordinator has not taken back. */
 export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: NameOf, grantee?: string): string {
-  const verb = (count: number, one: string, several: string, past: string): string =>
-    !isPresent ? past : count > 1 ? several : one;
-  const holders = `${namesOf(inside, nameOf) || 'Nobody'} ${verb(inside.length, 'holds', 'hold', 'held')} the lock`;
-  const queue = `${namesOf(waiting, nameOf) || (inside.length > 0 ? 'nobody else' : 'nobody')} ${verb(waiting.length, 'is', 'are', waiting.length > 1 ? 'were' : 'was')} waiting`;
-  if (isPresent && inside.length === 0 && grantee !== undefined)
-    return `The lock is still granted to ${grantee}; ${queue}`;
-  return inside.length > 1 ? `${holders} at the same time` : `${holders}; ${queue}`;
+  const isPast = !isPresent;
+  const holders = describeHolders(namesOf(inside, nameOf), { isPast, grantee });
+  const nobody = inside.length > 0 ? 'nobody else' : 'nobody';
+  return inside.length > 1 ? holders : `${holders}; ${describeQueue(namesOf(waiting, nameOf), { isPast, nobody })}`;
 }
 
-export function describeQueueAtCrash({ inside, waiting }: Scene, nameOf: NameOf): string {
-  const verb = waiting.length > 1 ? 'were' : 'was';
-  return `When ${namesOf(inside, nameOf)} crashed, ${namesOf(waiting, nameOf) || 'nobody'} ${verb} waiting`;
-}
+export const describeQueueAtCrash = ({ inside, waiting }: Scene, nameOf: NameOf): string =>
+  `When ${formatAll(namesOf(inside, nameOf))} crashed, ${describeQueue(namesOf(waiting, nameOf), { isPast: true })}`;
 
 /** The status line must not be green above a picture of two holders. */
 export const describeEarlierOverlap = ({ inside, atUs }: Scene, nowUs: number): string | undefined =>
@@ -52,9 +45,9 @@ export function lockProblemOf(
   // Each overlap is short, but the next one comes for as long as a partition lasts.
   if (state.faults.some(({ verb, sinceUs }) => verb === 'partition' && sinceUs < (overlap?.toUs ?? 0)))
     return 'Both sides of the partition take the lock; two nodes have held it at once';
-  if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;
+  if (inside.length > 1) return describeHolders(namesOf(inside, nameOf));
   if (state.nodes.some(({ id, up }) => !up && id === inside[0]?.node))
-    return `${namesOf(inside, nameOf)} has not left the critical section`;
+    return `${formatAll(namesOf(inside, nameOf))} has not left the critical section`;
   const { obstacle, waits = [] } = state.mutex ?? {};
   if (obstacle != null && obstacle.until !== 'grace' && obstacle.until !== 'message') {
     if (absentNodesOf(obstacle).length === 0) return describeObstacle(obstacle, waits);

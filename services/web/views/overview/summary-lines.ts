@@ -2,10 +2,11 @@
 
 import { type Problem, worstOf } from '../../../../shared/checkers/standing.ts';
 import { isSilent } from '../../../../shared/core/node-state.ts';
-import { describeOverlap, findAlerts, granteeOf, holdersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import { findAlerts, granteeOf, holdersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { hasCoordinator } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
+import { describeHolders } from '../../../../shared/monitor/sentences/waits.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import type { StatusLine } from '../../data/analysis/status-line.ts';
 import { describeOngoing, describePast } from '../../text/problems.ts';
@@ -15,12 +16,12 @@ export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>)
   const holders = holdersOf({ nodes, mutex });
   const waiting = nodes.filter((node) => node.mutex?.state === 'wanted').length;
   const queue = waiting === 0 ? '' : `; ${waiting === 1 ? '1 node is' : `${waiting} nodes are`} waiting`;
-  if (holders.length > 1) return { text: `${describeOverlap(holders)}${queue}.`, tone: 'bad' };
-  const grantee = holders.length === 0 && hasCoordinator(mutex.algorithm) ? granteeOf({ mutex }) : undefined;
-  if (grantee !== undefined) return { text: `The lock is still granted to ${grantee}${queue}.`, tone: 'warn' };
+  const grantee = hasCoordinator(mutex.algorithm) ? granteeOf({ mutex }) : undefined;
+  const text = `${describeHolders(holders, { grantee })}${queue}.`;
+  if (holders.length > 1) return { text, tone: 'bad' };
   const state = nodes.find(({ name }) => name === holders[0])?.state;
   if (isSilent(state)) return { text: `${holders[0]} is ${state} but still holds the lock${queue}.`, tone: 'warn' };
-  return { text: `${holders[0] ?? 'Nobody'} holds the lock${queue}.`, tone: 'plain' };
+  return { text, tone: grantee === undefined ? 'plain' : 'warn' };
 }
 
 /** What is violated now or is about to be, if anything. */

@@ -1,7 +1,6 @@
 /** Cuts out one ordinary entry, and tells it. Its own messages stand out, and only they are counted. */
 
 import { messageNameOf, programFamilyOf } from '../../../core/message-names.ts';
-import { formatAll, pluralise } from '../../../core/text/plural.ts';
 import { sameStepUs } from '../../../simulation/diagram/in-order.ts';
 import type { Mark } from '../../../simulation/diagram/types.ts';
 import type { LockEntry as Entry, RecordedMessage as Message, OrdinaryEntry } from '../../journal/episodes.ts';
@@ -14,11 +13,10 @@ import {
   type LockSource,
 } from '../../journal/lock-record.ts';
 import { hasCoordinator, hasToken, purposeOf, senderOf } from '../../sentences/algorithms.ts';
-import { formatTimeSpan } from '../../sentences/format.ts';
-import { describeLockStep, listNodes } from '../../sentences/lock.ts';
-import type { Cast, StoryStep, Teller } from '../story.ts';
+import { describeFact, type Fact } from '../../sentences/facts.ts';
+import { type Cast, type Draft, type Teller, wordDraft } from '../story.ts';
 import { leads } from './pictures.ts';
-import { tellLock } from './story.ts';
+import { notesIf, tellLock } from './story.ts';
 import { diagramOf, type LockArrow, messagesInSpan, timelineOf } from './timeline.ts';
 
 /** With more messages of other entries than this, only those that hand the lock on are drawn. */
@@ -82,55 +80,41 @@ export function cutEntry(
   return { ...record, kind: 'entry', subject, isCounted: knowsMessagesOf(source, subject) };
 }
 
-/** `3 messages: REQUEST, GRANT and RELEASE`, or `8 messages: 4 REQUEST and 4 REPLY`. Only delivered ones count. */
-function describeMessages(messages: readonly Message[]): string {
-  const delivered = messages.filter(({ outcome }) => outcome === 'received');
-  const kinds = [...Map.groupBy(delivered, ({ kind }) => messageNameOf(kind))];
-  if (delivered.length === 0) return 'no messages';
-  const names = kinds.map(([name, { length }]) => (kinds.length === delivered.length ? name : `${length} ${name}`));
-  return kinds.length === 1 && delivered.length > 1
-    ? `${names[0]} messages`
-    : `${pluralise(delivered.length, 'message')}: ${formatAll(names)}`;
-}
-
-/** Repeated attempts count once, as in the diagram. */
-function describeLosses(messages: readonly Message[]): string {
-  const { size } = new Set(messages.filter(isLost).map(({ kind, from, to }) => `${kind} ${from} ${to}`));
-  return size === 0 ? '' : `, not counting ${pluralise(size, 'lost message')}`;
-}
-
 /** The other entries that were inside together with the subject. */
 const rivalsOf = ({ subject, entries }: OrdinaryEntry): readonly Entry[] =>
   entries.filter(
     ({ node, enterUs, endUs }) => node !== subject.node && enterUs < subject.endUs && subject.enterUs < endUs,
   );
 
-function describeEntry(record: OrdinaryEntry, { nameOf }: Cast): string {
-  const { subject: entry, algorithm } = record;
-  const name = nameOf(entry.node);
-  if (!hasEntered(entry)) return `${name} is still waiting for the lock it requested`;
-  const rivals = [...new Map(rivalsOf(record).map((rival) => [rival.node, rival])).values()];
-  if (rivals.length > 0) return `${name} held the lock at the same time as ${listNodes(rivals, nameOf)}`;
-  const when =
-    entry.enterUs === entry.requestUs ? 'at once' : `after ${formatTimeSpan(entry.enterUs - entry.requestUs)}`;
-  const entered = knowsRequest(entry) ? `${name} entered ${when}` : `${name} entered`;
-  if (!hasEnded(entry)) return `${entered} and still holds the lock`;
-  if (entry.isCutShort) return `${entered} and crashed in the critical section`;
-  if (!record.isCounted) return entered;
-  const messages = ownMessagesOf(entry, record.entries, record.messages);
-  // Some of a program's messages may serve other entries.
-  const isOwn = messages.every(({ kind }) => programFamilyOf(kind) === undefined);
-  // A token that is passed on at the exit counts for the next entry.
-  const took = hasToken(algorithm) ? 'The entry took' : 'Entry and exit took';
-  return `${entered}. ${isOwn ? took : 'Before leaving, it sent or received'} ${describeMessages(messages)}${describeLosses(messages)}`;
+function countMessages({ subject, entries, messages: all, algorithm }: OrdinaryEntry) {
+  const messages = ownMessagesOf(subject, entries, all);
+  const isOfProgram = messages.some(({ kind }) => programFamilyOf(kind) !== undefined);
+  return {
+    names: messages.filter(({ outcome }) => outcome === 'received').map(({ kind }) => messageNameOf(kind)),
+    // Repeated attempts count once, as in the diagram.
+    lost: new Set(messages.filter(isLost).map(({ kind, from, to }) => `${kind} ${from} ${to}`)).size,
+    of: isOfProgram ? 'any-entry' : hasToken(algorithm) ? 'entry' : 'entry-and-exit',
+  } as const;
+}
+
+function summariseEntry(record: OrdinaryEntry): Fact {
+  const { subject: entry } = record;
+  const { node } = entry;
+  if (!hasEntered(entry)) return { kind: 'still-waiting', node };
+  const others = [...new Set(rivalsOf(record).map((rival) => rival.node))];
+  if (others.length > 0) return { kind: 'entered-beside', node, others };
+  const waitUs = knowsRequest(entry) ? entry.enterUs - entry.requestUs : null;
+  const end = !hasEnded(entry) ? 'inside' : entry.isCutShort ? 'crashed' : 'left';
+  const cost = end === 'left' && record.isCounted ? countMessages(record) : undefined;
+  return { kind: 'entered', node, waitUs, end, cost };
 }
 
 /** Says why an entry is not as in the textbook, or has no messages. */
-function explainEntry(record: OrdinaryEntry, { nameOf }: Cast): string {
+function explainEntry(record: OrdinaryEntry): readonly Fact[] {
   const { subject, entries, messages, absences, recoveries, algorithm } = record;
   const { node, requestUs, enterUs, endUs } = subject;
   const recovery = recoveries.findLast(({ atUs }) => requestUs <= atUs && atUs <= endUs);
-  if (recovery !== undefined) return describeLockStep(recovery, nameOf);
+  if (recovery !== undefined) return [{ kind: 'lock-step', step: recovery }];
   const requests = ownMessagesOf(subject, entries, messages).filter(
     ({ kind, from }) => from === node && purposeOf(kind) === 'request',
   );
@@ -141,14 +125,12 @@ function explainEntry(record: OrdinaryEntry, { nameOf }: Cast): string {
         one.node === id && one.state === 'down' && (one.fromUs ?? 0) < lastUs && (one.toUs ?? lastUs) > requestUs,
     );
   const first = requests.find(({ to, sentUs }) => sentUs < lastUs - sameStepUs && wasDown(to));
-  if (first)
-    return `${nameOf(node)} resent its ${messageNameOf(first.kind)} because ${nameOf(first.to)} had gone down.`;
-  const isCoordinator = hasCoordinator(algorithm) && leads(record, node, enterUs);
-  return isCoordinator ? 'The coordinator does not send messages to itself.' : '';
+  if (first) return [{ kind: 'resent', node, name: messageNameOf(first.kind), peer: first.to }];
+  return notesIf({ 'is-coordinator': hasCoordinator(algorithm) && leads(record, node, enterUs) });
 }
 
 /** Every node's events keep their order. Bars show who waits and who is inside, so few marks are needed. */
-function drawEntry(record: OrdinaryEntry, cast: Cast): StoryStep {
+function drawEntry(record: OrdinaryEntry, cast: Cast): Draft {
   const { subject, entries } = record;
   const whole = diagramOf(record, cast);
   const own = ownMessagesOf(subject, entries, record.messages);
@@ -172,21 +154,20 @@ function drawEntry(record: OrdinaryEntry, cast: Cast): StoryStep {
     marks.push({ node: subject.node, atUs, kind: 'wait', text: 'inside, but not alone' });
   }
   const bars = whole.bars.map((bar) => (bar.kind === 'inside' && !rival ? { ...bar, text: 'holding' } : bar));
-  const notes = [
-    explainEntry(record, cast),
-    arrows.some(({ isFaint }) => isFaint) && 'Grey messages belong to other entries.',
-    arrows.length < whole.arrows.length && 'Some messages of other entries are hidden.',
-    record.lacksMessages && 'Some messages are unknown.',
-  ];
+  const keys = notesIf({
+    'grey-messages-key': arrows.some(({ isFaint }) => isFaint),
+    'other-messages-hidden': arrows.length < whole.arrows.length,
+    'messages-unknown': record.lacksMessages,
+  });
   return {
-    text: `${describeEntry(record, cast)}.`,
+    text: [summariseEntry(record)],
     picture: { kind: 'diagram', lanes: whole.lanes, arrows, marks, bars },
-    note: notes.filter(Boolean).join(' '),
+    note: [...explainEntry(record), ...keys],
   };
 }
 
 export const entryTeller: Teller<OrdinaryEntry> = {
-  headline: describeEntry,
-  figures: (record, cast) => [drawEntry(record, cast)],
+  headline: (record, { nameOf }) => describeFact(summariseEntry(record), nameOf),
+  figures: (record, cast) => [wordDraft(drawEntry(record, cast), cast.nameOf)],
   story: (record, cast) => tellLock(record, timelineOf(record, diagramOf(record, cast)), drawEntry(record, cast), cast),
 };

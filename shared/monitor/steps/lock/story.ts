@@ -1,16 +1,14 @@
 /** The steps of a record of the lock: how it was at first, one step for each group, and how it ended. */
 
-import type { NameOf } from '../../../core/text/names.ts';
-import type { LockEpisode, OrdinaryEntry } from '../../journal/episodes.ts';
+import type { LockEntry, LockEpisode, OrdinaryEntry } from '../../journal/episodes.ts';
 import { knowsRequest } from '../../journal/lock-record.ts';
-import { describeRule, findAlgorithm, hasCoordinator, hasToken, titleOf } from '../../sentences/algorithms.ts';
-import { formatCount, formatTimeSpan } from '../../sentences/format.ts';
-import { describeLockStep, listNodes } from '../../sentences/lock.ts';
-import { describeStep } from '../arrows.ts';
+import { findAlgorithm, hasCoordinator, hasToken, titleOf } from '../../sentences/algorithms.ts';
+import type { Fact } from '../../sentences/facts.ts';
+import { factsOf } from '../arrows.ts';
 import { maxRingSize } from '../election/ring.ts';
 import { pageOf } from '../pages.ts';
 import type { Picture } from '../pictures.ts';
-import type { Cast, Story, StoryStep } from '../story.ts';
+import { type Cast, type Draft, type StepFacts, type Story, wordDraft } from '../story.ts';
 import { drawLock, findToken, momentOf } from './pictures.ts';
 import type { LockGroup, Timeline } from './timeline.ts';
 
@@ -22,11 +20,18 @@ const maxGroups = 150;
 
 const sendersOf = ({ arrows }: LockGroup): readonly number[] => [...new Set(arrows.map(({ from }) => from))];
 
-function describeGroup(group: LockGroup, nameOf: NameOf): string {
-  const sentences = group.marks.flatMap((mark) =>
-    mark.what === 'recovery' ? describeLockStep(mark.step, nameOf) : [],
-  );
-  return sentences.length > 0 ? sentences.join(' ') : describeStep(group, nameOf);
+const nodesOf = (entries: readonly LockEntry[]): readonly number[] => entries.map(({ node }) => node);
+
+/** The kinds of fact that have no data. */
+type Remark = { [F in Fact as F['kind']]: keyof F extends 'kind' ? F['kind'] : never }[Fact['kind']];
+
+export const notesIf = (conditions: Partial<Record<Remark, boolean>>): readonly Fact[] =>
+  Object.entries(conditions).flatMap(([kind, applies]) => (applies ? [{ kind } as Fact] : []));
+
+/** `cause` is the group before it, if both are one step. */
+function tellGroup(group: LockGroup, cause: LockGroup | undefined): readonly Fact[] {
+  const steps = group.marks.flatMap((mark) => (mark.what === 'recovery' ? mark.step : []));
+  return steps.length > 0 ? steps.map((step) => ({ kind: 'lock-step', step })) : factsOf(group, cause);
 }
 
 /** A node that asks or leaves sends its messages in the same step. */
@@ -35,25 +40,20 @@ const isOneStep = ({ marks }: LockGroup, next: LockGroup | undefined): boolean =
   marks.every(({ what }) => what === 'ask' || what === 'leave') &&
   sendersOf(next).every((sender) => marks.some(({ node }) => node === sender));
 
-function describeStart(timeline: Timeline, nameOf: NameOf): string {
+function tellStart(timeline: Timeline): readonly Fact[] {
   const { inside, waiting } = momentOf(timeline, 0);
-  const clauses = [
-    ...(inside.length === 0 ? [] : [`${listNodes(inside, nameOf)} ${inside.length > 1 ? 'hold' : 'holds'} the lock`]),
-    ...(waiting.length === 0 ? [] : [`${listNodes(waiting, nameOf)} ${waiting.length > 1 ? 'are' : 'is'} waiting`]),
-  ];
-  const tokenAt = timeline.lacksMessages || !hasToken(timeline.algorithm) ? undefined : findToken(timeline, 0);
-  const token = tokenAt === undefined ? '' : ` ${nameOf(tokenAt)} has the TOKEN.`;
-  return `At first, ${clauses.join(', and ') || 'nobody holds the lock or is waiting for it'}.${token}`;
+  const start: Fact = { kind: 'lock-at-first', inside: nodesOf(inside), waiting: nodesOf(waiting) };
+  const node = timeline.lacksMessages || !hasToken(timeline.algorithm) ? undefined : findToken(timeline, 0);
+  return node === undefined ? [start] : [start, { kind: 'has-token', node }];
 }
 
 /** The requests that are open after the first `count` groups, with their timestamps. */
-function listRequests(timeline: Timeline, count: number, nameOf: NameOf): readonly string[] {
+function listRequests(timeline: Timeline, count: number): readonly Fact[] {
   const { inside, waiting } = momentOf(timeline, count);
-  const stamps = [...inside, ...waiting]
+  const requests = [...inside, ...waiting]
     .filter(knowsRequest)
-    .sort((a, b) => a.timestamp - b.timestamp || a.node - b.node)
-    .map(({ node, timestamp }) => `${nameOf(node)} ${timestamp}`);
-  return stamps.length === 0 ? [] : [`request timestamps: ${stamps.join(', ')}`];
+    .sort((a, b) => a.timestamp - b.timestamp || a.node - b.node);
+  return requests.length === 0 ? [] : [{ kind: 'timestamps', requests }];
 }
 
 /** A Lamport clock also counts heartbeats, so it soon has six digits. This is the part that all requests have in common. */
@@ -76,10 +76,10 @@ function subtractFromStamps(timeline: Timeline, amount: number): Timeline {
 }
 
 /** Names the holders, if the last of the first `count` groups lets in a second one. */
-function describeHolders(timeline: Timeline, count: number, nameOf: NameOf): string {
-  if (!timeline.groups[count - 1]?.marks.some(({ what }) => what === 'enter')) return '';
+function findHolders(timeline: Timeline, count: number): readonly Fact[] {
+  if (!timeline.groups[count - 1]?.marks.some(({ what }) => what === 'enter')) return [];
   const { inside } = momentOf(timeline, count);
-  return inside.length > 1 ? ` Now ${listNodes(inside, nameOf)} hold the lock at the same time.` : '';
+  return inside.length > 1 ? [{ kind: 'holders-now', nodes: nodesOf(inside) }] : [];
 }
 
 /** The time in which nothing could go on after a crash is a step of its own, before the first group that ends it. */
@@ -95,7 +95,7 @@ function findWait({ groups }: Timeline, crashUs: number): { readonly index: numb
 export function tellLock(
   episode: LockEpisode | OrdinaryEntry,
   whole: Timeline,
-  ending: Omit<StoryStep, 'picture'> & { readonly picture?: Picture },
+  ending: StepFacts & { readonly picture?: Picture },
   { nodes, nameOf }: Cast,
 ): Story {
   const { kind, algorithm, lacksMessages } = episode;
@@ -117,41 +117,33 @@ export function tellLock(
 
   const wait =
     episode.kind === 'crash' && episode.how !== 'still-down' ? findWait(timeline, episode.fromUs) : undefined;
-  const steps = groups.flatMap((group, i): readonly StoryStep[] => {
+  const steps = groups.flatMap((group, i): readonly Draft[] => {
     if (isOneStep(group, groups[i + 1])) return [];
     const before = groups[i - 1];
-    const isJoined = before !== undefined && isOneStep(before, group);
-    const text = isJoined ? describeStep(group, nameOf, before) : describeGroup(group, nameOf);
+    const cause = before !== undefined && isOneStep(before, group) ? before : undefined;
     const step = {
-      text: text + describeHolders(timeline, i + 1, nameOf),
+      text: [...tellGroup(group, cause), ...findHolders(timeline, i + 1)],
       picture: draw(i + 1),
-      working: showsStamps ? listRequests(timeline, i + 1, nameOf) : [],
+      working: showsStamps ? listRequests(timeline, i + 1) : [],
     };
     if (i !== wait?.index) return [step];
-    return [{ text: `For ${formatTimeSpan(wait.us)} after the crash, nobody enters.`, picture: drawAtRest(i) }, step];
+    return [{ text: [{ kind: 'nobody-enters', us: wait.us }], picture: drawAtRest(i) }, step];
   });
-  const first: StoryStep = { text: describeStart(timeline, nameOf), picture: draw(0), note: describeRule(algorithm) };
+  const first: Draft = { text: tellStart(timeline), picture: draw(0), note: [{ kind: 'lock-rule', algorithm }] };
   const isShortened = episode.isShortened || groups.length < whole.groups.length;
   const overview = style === undefined ? ending.picture : undefined;
-  const last: StoryStep = {
-    ...ending,
-    text: isShortened ? `Later steps are not shown. ${ending.text}` : ending.text,
+  const last: Draft = {
+    text: [...notesIf({ 'later-steps-hidden': isShortened }), ...ending.text],
     picture: overview ?? drawAtRest(groups.length),
-    note: overview && ending.note,
+    working: ending.working ?? [],
+    ...(overview && ending.note && { note: ending.note }),
   };
-  const legend = [
-    style === 'timestamps' && 'A request is (timestamp, id). The lowest goes first.',
-    (style === 'timestamps' || showsStamps) &&
-      common > 0 &&
-      `Each timestamp is the node’s Lamport clock minus ${formatCount(common)}.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+  const legend = [...notesIf({ 'timestamp-key': style === 'timestamps' })];
+  if ((style === 'timestamps' || showsStamps) && common > 0) legend.push({ kind: 'timestamp-base', base: common });
+  const noteOf = ({ note }: Draft, i: number): readonly Fact[] =>
+    lacksMessages ? [{ kind: 'messages-unknown' }] : (note ?? (i === 1 ? legend : []));
   return {
     title: `${titleOf(algorithm)}: ${titles[kind]}`,
-    steps: [first, ...steps, last].map((step, i) => ({
-      ...step,
-      note: lacksMessages ? 'Some messages are unknown.' : (step.note ?? (i === 1 ? legend : '')),
-    })),
+    steps: [first, ...steps, last].map((step, i) => wordDraft({ ...step, note: noteOf(step, i) }, nameOf)),
   };
 }

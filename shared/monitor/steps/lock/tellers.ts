@@ -4,19 +4,13 @@ import { messageNameOf } from '../../../core/message-names.ts';
 import { namesWidthOf } from '../../../simulation/diagram/draw.ts';
 import { layOutInGroups } from '../../../simulation/diagram/in-groups.ts';
 import type { Crash, Crowd, LockEpisode, Overlap } from '../../journal/episodes.ts';
-import { sumMessages } from '../../sentences/election.ts';
-import { formatTimeSpan } from '../../sentences/format.ts';
-import {
-  describeAftermath,
-  describeCrash,
-  describeLockStep,
-  describeOrder,
-  describeOverlap,
-} from '../../sentences/lock.ts';
+import { findRecovery, hasEntered } from '../../journal/lock-record.ts';
+import { describeFact, type Fact } from '../../sentences/facts.ts';
+import type { CrashOutcome } from '../../sentences/lock.ts';
 import { sliceGroups } from '../pages.ts';
 import type { GroupPicture } from '../pictures.ts';
-import type { Cast, StoryStep, Teller } from '../story.ts';
-import { tellLock } from './story.ts';
+import { type Cast, type Teller, wordDraft } from '../story.ts';
+import { notesIf, tellLock } from './story.ts';
 import { diagramOf, messagesInSpan, type Timeline, timelineOf } from './timeline.ts';
 
 const fontSize = 13;
@@ -42,54 +36,61 @@ function splitGroups(timeline: Timeline, width: number): readonly GroupPicture[]
 }
 
 function createTeller<E extends LockEpisode>(
-  headline: Teller<E>['headline'],
-  workingOf: (episode: E, cast: Cast) => readonly string[],
+  headlineOf: (episode: E) => Fact,
+  workingOf: (episode: E) => readonly Fact[],
 ): Teller<E> {
   return {
-    headline,
+    headline: (episode, { nameOf }) => describeFact(headlineOf(episode), nameOf),
     figures(episode, cast, width) {
       const timeline = timelineFor(episode, cast);
       const parts = splitGroups(timeline, width);
       const isShortened = episode.isShortened || parts.flatMap(({ groups }) => groups).length < timeline.groups.length;
-      const notes = [
-        isShortened && 'Later steps are not shown.',
-        episode.lacksMessages && 'Some messages are unknown.',
-      ];
-      const ending = { working: workingOf(episode, cast), note: notes.filter(Boolean).join(' ') };
-      return parts.map(
-        (picture, i): StoryStep => ({
-          text: i === 0 ? `${headline(episode, cast)}.` : `Part ${i + 1} of the same diagram.`,
-          picture,
-          ...(i === parts.length - 1 && ending),
-        }),
-      );
+      const note = notesIf({ 'later-steps-hidden': isShortened, 'messages-unknown': episode.lacksMessages });
+      return parts.map((picture, i) => {
+        const caption: Fact = i === 0 ? headlineOf(episode) : { kind: 'diagram-part', number: i + 1 };
+        const ending = i === parts.length - 1 && { working: workingOf(episode), note };
+        return wordDraft({ text: [caption], picture, ...ending }, cast.nameOf);
+      });
     },
     story(episode, cast) {
-      const timeline = timelineFor(episode, cast);
-      const working = episode.kind === 'crash' ? [] : workingOf(episode, cast);
-      return tellLock(episode, timeline, { text: `${headline(episode, cast)}.`, working }, cast);
+      const working = episode.kind === 'crash' ? [] : workingOf(episode);
+      return tellLock(episode, timelineFor(episode, cast), { text: [headlineOf(episode)], working }, cast);
     },
   };
 }
 
-function countMessages({ messages, span, lacksMessages, isShortened }: Crowd): readonly string[] {
+function findOutcome({ fromUs, steps, interruptedUs }: Crash): CrashOutcome | undefined {
+  if (interruptedUs !== undefined) return { kind: 'interrupted', afterUs: interruptedUs - fromUs };
+  const { recovery, entry } = findRecovery(steps);
+  if (entry === undefined || (recovery === undefined && steps.some(({ kind }) => kind === 'waited'))) return undefined;
+  const isFirst = entry === steps.find(({ kind }) => kind === 'entered');
+  return { kind: isFirst ? 'entered' : 'recovered', node: entry.node, afterUs: entry.atUs - fromUs };
+}
+
+function summariseCrash(crash: Crash): Fact {
+  const { node, how, phase, role, hadToken, steps } = crash;
+  const waiters = new Set(steps.flatMap((step) => (step.kind === 'waited' ? step.waits.map((wait) => wait.node) : [])));
+  return { kind: 'crash', node, how, phase, role, hadToken, waiters: [...waiters], outcome: findOutcome(crash) };
+}
+
+function summariseCrowd({ own }: Crowd): Fact {
+  const entered = own.filter(hasEntered).sort((a, b) => a.enterUs - b.enterUs);
+  return { kind: 'crowd', count: own.length, order: entered.map(({ node }) => node) };
+}
+
+function countMessages({ messages, span, lacksMessages, isShortened }: Crowd): readonly Fact[] {
   const delivered = messagesInSpan(messages, span).filter(({ outcome }) => outcome === 'received');
   if (lacksMessages || isShortened) return [];
-  return [`delivered in this time: ${sumMessages(delivered.map(({ kind }) => messageNameOf(kind)))}`];
+  return [{ kind: 'lock-messages', names: delivered.map(({ kind }) => messageNameOf(kind)) }];
 }
 
 export const lockTellers = {
-  crash: createTeller<Crash>(
-    (crash, { nameOf }) => [describeCrash(crash, nameOf), ...describeAftermath(crash, nameOf)].join('; '),
-    ({ steps, fromUs }, { nameOf }) =>
-      steps.map((step) => `+${formatTimeSpan(Math.max(0, step.atUs - fromUs))}: ${describeLockStep(step, nameOf)}`),
+  crash: createTeller<Crash>(summariseCrash, ({ steps, fromUs }) =>
+    steps.map((step) => ({ kind: 'step-after-crash', step, afterUs: Math.max(0, step.atUs - fromUs) })),
   ),
-  crowd: createTeller<Crowd>(
-    (crowd, { nameOf }) => `${crowd.own.length} nodes competed for the lock; ${describeOrder(crowd, nameOf)}`,
-    countMessages,
-  ),
+  crowd: createTeller<Crowd>(summariseCrowd, countMessages),
   overlap: createTeller<Overlap>(
-    (overlap, { nameOf }) => describeOverlap(overlap, nameOf),
+    ({ own, count, isPartitioned }) => ({ kind: 'overlap', nodes: own.map(({ node }) => node), count, isPartitioned }),
     () => [],
   ),
 };
