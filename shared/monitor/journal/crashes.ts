@@ -4,8 +4,8 @@
  */
 import type { MutexAlgorithm } from '../../algorithms/locks/config.ts';
 import { locks } from '../../algorithms/locks/index.ts';
-import { notedState } from '../../core/node-state.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import { stateOf } from '../../runtime/cluster-state.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import { absentNodesOf, type Waits, waitsBehind } from '../frames/waits.ts';
 import { isAboutLock, isGrant, purposeOf } from '../lock/facts.ts';
@@ -50,10 +50,13 @@ export class CrashCutter implements Cutter {
 
   observe(event: HistoryEvent): void {
     const { kind, node, trueUs: atUs } = event;
-    if (kind === 'node.stopped' || notedState(event) === 'down') {
+    const { state, lock } = this.#past;
+    const wasUp = lock.state.up.has(node);
+    const isUp = state.up.has(node);
+    if (wasUp && !isUp) {
       this.#endAtFaults();
-      this.#begin(node, atUs, kind === 'node.stopped' && event.how === 'left' ? 'stopped' : 'crashed');
-    } else if (this.#crashes.size > 0 && isAboutLock(event)) {
+      this.#begin(node, atUs, state.processes.get(node)?.stop?.how === 'left' ? 'stopped' : 'crashed');
+    } else if (this.#crashes.size > 0 && (isUp !== wasUp || isAboutLock(event))) {
       this.#endAtFaults();
       if (kind === 'mutex.entered')
         this.#entries = [...this.#entries.slice(-maxEntries), { kind: 'entered', atUs, node }];
@@ -136,7 +139,7 @@ export class CrashCutter implements Cutter {
     const isDown = this.#past.lock.members.get(head.node as NodeId)?.isDown === true;
     if (node === head.node && isDown) {
       if (event.kind === 'node.started') this.#addRestart(crash, { kind: 'restarted', atUs, node });
-      else this.#withdraw(crash);
+      else if (this.#past.state.up.has(node)) this.#withdraw(crash);
     } else if (event.kind === 'node.switched' && event.mutex !== head.algorithm) this.#interrupt(crash, atUs);
     else if (event.kind === 'mutex.entered') this.#add(crash);
     else if (event.kind === 'message.sent' && isDown) this.#addSent(crash, event);
@@ -196,10 +199,14 @@ export class CrashCutter implements Cutter {
   }
 
   #findWaits({ head: { algorithm } }: Followed, atUs: number): Waits {
-    const { lock, bars } = this.#past;
-    const nameOf = (id: number): string => this.#nameOf(id);
-    const stateOf = (id: number) => bars.stateOf(id);
-    return findWaits(lock, { atUs, algorithm, linkFaults: lock.linkFaultsAt(atUs), stateOf, nameOf });
+    const { lock, state } = this.#past;
+    return findWaits(lock, {
+      atUs,
+      algorithm,
+      linkFaults: lock.linkFaultsAt(atUs),
+      stateOf: (id) => stateOf(state, id),
+      nameOf: (id) => this.#nameOf(id),
+    });
   }
 
   /** Keeps who waited for the crashed member, if only its restart could end the wait. */
