@@ -35,11 +35,12 @@ export class Lanes extends Bars {
     super(retentionUs);
   }
 
-  /** Like `between`, but a silent node keeps its leadership, as it does for the checkers. */
+  /** Like `between`, but a silent node keeps its leadership, as it does for the checkers, unless it has ended that. */
   claimsBetween(node: number, kind: BarKind, fromUs: number, toUs: number): readonly Bar[] {
     const runs = kind === 'leads' ? this.bars(node, 'up') : [];
     const whileSilent = runs.flatMap((run, i): readonly Bar[] => {
-      const bar = isSilent(run.stateAfter) ? this.at(node, kind, run.toUs - 1) : undefined;
+      const goesOn = isSilent(run.stateAfter) && run.interrupted?.includes(kind);
+      const bar = goesOn ? this.at(node, kind, run.toUs - 1) : undefined;
       const endUs = runs[i + 1]?.fromUs ?? Number.POSITIVE_INFINITY;
       return bar === undefined || endUs < fromUs || run.toUs > toUs ? [] : [{ ...bar, fromUs: run.toUs, toUs: endUs }];
     });
