@@ -1,5 +1,6 @@
 /** Checks every arrow and every fact that tells the lock against the history. A fact without a check fails. */
 import { expect } from 'vitest';
+import { lockTellers } from '../../../shared/monitor/steps/lock/tellers.ts';
 import { arrowChecks, expectTrueStep } from './fact-oracle.ts';
 import { arrowsIn, expectRecordedArrows, trueStateAt } from './journal-run.ts';
 
@@ -11,15 +12,18 @@ const asserting = (checks) =>
   Object.fromEntries(Object.entries(checks).map(([kind, check]) => [kind, (fact) => [check(fact)]]));
 const sorted = (ids) => [...new Set(ids)].sort((a, b) => a - b);
 const isLockMessage = ({ message }) =>
-  !/^(berkeley|cristian|marzullo|ntp|bully|ring|chang|election|ledger)/.test(message.kind);
+  !/^(berkeley|cristian|marzullo|ntp|bully|ring|chang|timed|hirschberg|election|ledger|node)/.test(message.kind);
 
 /** Each request, with the times of its entry and of its end. */
 function trueEntriesIn({ history }) {
   const entries = [];
   const open = new Map();
+  const generations = new Map();
   for (const event of history) {
     const { kind, node, trueUs } = event;
     const entry = open.get(node);
+    const isNewLock = kind === 'node.switched' && event.generation !== (generations.get(node) ?? 0);
+    if (kind === 'node.switched' || kind === 'node.started') generations.set(node, event.generation);
     if (kind === 'mutex.requested') {
       entries.push({ node, requestUs: trueUs, enterUs: Infinity, endUs: Infinity, timestamp: event.timestamp });
       open.set(node, entries.at(-1));
@@ -27,19 +31,27 @@ function trueEntriesIn({ history }) {
     else if (entry && (kind === 'mutex.exited' || kind === 'node.stopped')) {
       Object.assign(entry, { endUs: trueUs, isCutShort: kind === 'node.stopped' });
       open.delete(node);
+    } else if (entry?.enterUs === Infinity && (kind === 'node.opened' || isNewLock)) {
+      // A switch ends the wait, and the request then belongs to no lock.
+      Object.assign(entry, { endUs: trueUs, isCancelled: true });
+      open.delete(node);
     }
   }
   return entries;
 }
 
-/** The times of the faults that can hold the lock up. */
+/** The times of the faults that can hold the lock up. A stall, or a switch of another part, ends no episode. */
 function faultTimesIn({ history, states }) {
   const isLinkFault = ({ kind, verb }) => kind === 'link.shaped' && verb !== 'heal';
   const stops = history.filter((event) => event.kind === 'node.stopped' || isLinkFault(event));
-  return { certain: timesOf(stops), pauses: states.filter(({ state }) => state === 'paused').map(({ atUs }) => atUs) };
+  const pauses = states.filter(({ state }) => state === 'paused').map(({ atUs }) => atUs);
+  return {
+    certain: timesOf(stops),
+    others: [...pauses, ...timesOf(history.filter(({ kind }) => kind === 'node.switched'))],
+  };
 }
 
-/** `run` is a `journalRun` without a switch. Returns a function that checks all that a teller says of an episode. */
+/** `run` is a `journalRun`. Returns a function that checks all that a teller says of an episode. */
 export function createLockOracle(run) {
   const { history, cast } = run;
   const entries = trueEntriesIn(run);
@@ -84,6 +96,13 @@ export function createLockOracle(run) {
     return isWaiting && from.every(needsRelease);
   }
 
+  /** No token has been created since the lock began. */
+  function isFirstToken(event) {
+    const begin = history.findLast(({ kind, trueUs }) => kind === 'node.opened' && trueUs <= event.trueUs);
+    const sinceUs = begin?.trueUs ?? 0;
+    return history.find(({ kind, trueUs }) => kind === 'mutex.regenerated' && trueUs >= sinceUs) === event;
+  }
+
   /** For each kind of step, the times at which it was true. */
   const stepTimes = {
     restarted: ({ node }) => timesOf(eventsOf('node.started', node).slice(1)),
@@ -105,9 +124,8 @@ export function createLockOracle(run) {
         ),
     reclaimed: (step) => timesOf(eventsOf('mutex.reclaimed', step.node).filter((event) => isTrueReclaim(step, event))),
     regenerated({ node, isFirst }) {
-      const first = history.find(({ kind }) => kind === 'mutex.regenerated');
       const own = eventsOf('mutex.regenerated', node);
-      return timesOf(own.filter((event) => (isFirst ? event === first : leadsAt(node, event.trueUs))));
+      return timesOf(own.filter((event) => (isFirst ? isFirstToken(event) : leadsAt(node, event.trueUs))));
     },
     skipped: ({ node, past, isOnRing }) =>
       isOnRing
@@ -166,7 +184,7 @@ export function createLockOracle(run) {
 
   function checkOutcome({ kind, node, afterUs }, { fromUs }) {
     if (kind === 'interrupted') {
-      expect([...faults.certain, ...faults.pauses]).toContain(fromUs + afterUs);
+      expect([...faults.certain, ...faults.others]).toContain(fromUs + afterUs);
       return expect(fromUs + afterUs).toBeLessThanOrEqual(nextFaultUs(fromUs));
     }
     expect(stepTimes.entered({ node })).toContain(fromUs + afterUs);
@@ -240,7 +258,7 @@ export function createLockOracle(run) {
         expect(new Set(sent.map(({ sentUs }) => sentUs)).size).toBeGreaterThan(1);
         expect(eventsOf('node.stopped', peer)[0].trueUs).toBeLessThan(sent.at(-1).sentUs);
       },
-      'lock-rule': ({ algorithm }) => expect(algorithm).toBe(run.setup.mutex),
+      'lock-rule': ({ algorithm }) => expect(algorithm).toBe(episode.algorithm),
       'is-coordinator': () => expect(leadsAt(subject.node, subject.enterUs)).toBe(true),
       'messages-unknown': () => expect(span[0]).toBeLessThan(run.messages[0].sentUs),
       'grey-messages-key': () => expect(picture.arrows.some(({ isFaint }) => isFaint)).toBe(true),
@@ -374,7 +392,7 @@ export function createLockOracle(run) {
     expect(messages.filter((one) => isDue(one) && !told.has(one))).toEqual([]);
   }
 
-  return function checkEpisode(teller, episode, knownUs, width) {
+  function checkEpisode(teller, episode, knownUs, width) {
     const figures = teller.figures(episode, cast, width);
     expect(figures[0].text).toBe(`${teller.headline(episode, cast)}.`);
     for (const figure of figures) {
@@ -384,12 +402,38 @@ export function createLockOracle(run) {
     const { steps } = teller.story(episode, cast, width);
     checkSteps(steps, episode, knownUs);
     expect(steps.at(-1).facts.text.at(-1)).toEqual(figures[0].facts.text[0]);
-    return { figures, steps };
+    return figures;
+  }
+
+  return (teller, episode, knownUs, width) => {
+    try {
+      return checkEpisode(teller, episode, knownUs, width);
+    } catch (error) {
+      error.message += `\nfor the ${episode.kind} of ${episode.span} in ${run.context}`;
+      throw error;
+    }
   };
 }
 
+/** Checks every episode of the lock, and that none is missing. Returns their figures. */
+export function expectTrueLockEpisodes(run, knownUs, width = 760) {
+  const check = createLockOracle(run);
+  const episodes = run.journal.episodes.filter(({ kind }) => kind in lockTellers);
+  const figures = episodes.flatMap((episode) => {
+    expect(JSON.parse(JSON.stringify(episode))).toEqual(episode);
+    return check(lockTellers[episode.kind], episode, knownUs, width);
+  });
+  const { crashes, overlaps } = findDueEpisodes(run);
+  expect(episodes, run.context).toEqual(expect.arrayContaining(crashes.map((one) => expect.objectContaining(one))));
+  expect(
+    episodes.reduce((sum, { kind, count }) => sum + (kind === 'overlap' ? count : 0), 0),
+    run.context,
+  ).toBe(overlaps);
+  return figures;
+}
+
 /** What the journal must not lack: the stops that cut an entry short, and the entries beside another holder. */
-export function findDueEpisodes(run) {
+function findDueEpisodes(run) {
   const entries = trueEntriesIn(run);
   const isBeside = (one) =>
     entries.some((other) => other !== one && other.enterUs <= one.enterUs && one.enterUs < other.endUs);

@@ -3,12 +3,11 @@ import { expect, it } from 'vitest';
 import { entriesUpTo, sourceOf } from '../../../../../services/web/views/lock/source.ts';
 import { lockNames } from '../../../../../shared/algorithms/locks/index.ts';
 import { cutEntry, entryTeller } from '../../../../../shared/monitor/steps/lock/entry.ts';
-import { lockTellers } from '../../../../../shared/monitor/steps/lock/tellers.ts';
 import { namesWidthOf } from '../../../../../shared/simulation/diagram/draw.ts';
 import { layOutInGroups } from '../../../../../shared/simulation/diagram/in-groups.ts';
 import { storeAfter } from '../../../../helpers/browser/simulated-store.ts';
 import { clusterOf, journalRun, randomJournalRun } from '../../../../helpers/swarm/journal-run.ts';
-import { createLockOracle, findDueEpisodes } from '../../../../helpers/swarm/lock-oracle.ts';
+import { createLockOracle, expectTrueLockEpisodes } from '../../../../helpers/swarm/lock-oracle.ts';
 import { swarm } from '../../../../helpers/swarm/swarm.ts';
 
 const locks = lockNames.filter((name) => name !== 'program');
@@ -16,32 +15,11 @@ const kinds = ['kill', 'restart', 'restart', 'stall', 'pause', 'lose', 'partitio
 const spanS = 16;
 const width = 760;
 
-function inContext(run, episode, check) {
-  try {
-    check();
-  } catch (error) {
-    error.message += `\nfor the ${episode.kind} of ${episode.span} in ${run.context}`;
-    throw error;
-  }
-}
-
 function checkJournal(run) {
-  const check = createLockOracle(run);
-  const episodes = run.journal.episodes.filter(({ kind }) => kind in lockTellers);
-  for (const episode of episodes)
-    inContext(run, episode, () => {
-      expect(JSON.parse(JSON.stringify(episode))).toEqual(episode);
-      for (const { picture } of check(lockTellers[episode.kind], episode, spanS * 1e6, width).figures) {
-        const plotWidth = width - namesWidthOf(picture.diagram.lanes, 13);
-        expect(layOutInGroups(picture.diagram, picture.groups, plotWidth, 13).width).toBe(plotWidth);
-      }
-    });
-  const { crashes, overlaps } = findDueEpisodes(run);
-  expect(episodes, run.context).toEqual(expect.arrayContaining(crashes.map((one) => expect.objectContaining(one))));
-  expect(
-    episodes.reduce((sum, { count = 0 }) => sum + count, 0),
-    run.context,
-  ).toBe(overlaps);
+  for (const { picture } of expectTrueLockEpisodes(run, spanS * 1e6, width)) {
+    const plotWidth = width - namesWidthOf(picture.diagram.lanes, 13);
+    expect(layOutInGroups(picture.diagram, picture.groups, plotWidth, 13).width, run.context).toBe(plotWidth);
+  }
 }
 
 function checkEntries(run, options) {
@@ -50,7 +28,7 @@ function checkEntries(run, options) {
   const entries = entriesUpTo(store, nowUs - 500_000);
   for (const subject of entries.filter((_, i) => i % 3 === options.seed % 3)) {
     const entry = cutEntry(sourceOf(store), options.instead.mutex, subject, entries, nowUs - 500_000);
-    inContext(run, entry, () => check(entryTeller, entry, nowUs, width));
+    check(entryTeller, entry, nowUs, width);
   }
 }
 
