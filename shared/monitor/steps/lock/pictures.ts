@@ -107,7 +107,7 @@ function isRepeat({ messages, recoveries }: Timeline, { from, sentUs }: Message)
 
 /** Where the token is after some groups. Before its first move, it is at the node that then uses it. */
 export function findToken(timeline: Timeline, count: number): number | undefined {
-  const { groups, entries, span } = timeline;
+  const { groups, entries, messages, span } = timeline;
   const moves = groups.map(({ arrows, marks }) => ({
     pass: arrows.findLast(({ message }) => purposeOf(message.kind) === 'token' && !isRepeat(timeline, message)),
     creator: marks.find((mark) => mark.what === 'recovery' && mark.step.kind === 'regenerated')?.node,
@@ -118,7 +118,11 @@ export function findToken(timeline: Timeline, count: number): number | undefined
   if (last?.pass !== undefined) return last.pass.outcome === 'received' ? last.pass.to : undefined;
   if (last !== undefined) return last.creator ?? last.user;
   const first = moves.find(isMove);
-  return entries.find(({ enterUs }) => enterUs < span[0])?.node ?? first?.pass?.from ?? first?.user;
+  const holder = entries.find(({ enterUs }) => enterUs < span[0])?.node;
+  const user = first?.pass?.from ?? first?.user;
+  // A token that was lost on its way there arrives only when its link has repeated it.
+  const before = messages.findLast(({ kind, sentUs }) => purposeOf(kind) === 'token' && sentUs < span[0]);
+  return holder ?? (before?.to === user && before?.outcome !== 'received' ? undefined : user);
 }
 
 /** A leader that crashes still leads in the instant of its last step. */

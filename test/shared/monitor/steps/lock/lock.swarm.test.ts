@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { entriesUpTo, sourceOf } from '../../../../../services/web/views/lock/source.ts';
 import { lockNames } from '../../../../../shared/algorithms/locks/index.ts';
 import { cutEntry, entryTeller } from '../../../../../shared/monitor/steps/lock/entry.ts';
+import { lockTellers } from '../../../../../shared/monitor/steps/lock/tellers.ts';
 import { namesWidthOf } from '../../../../../shared/simulation/diagram/draw.ts';
 import { layOutInGroups } from '../../../../../shared/simulation/diagram/in-groups.ts';
 import { storeAfter } from '../../../../helpers/browser/simulated-store.ts';
@@ -66,3 +67,11 @@ it.each([
   [46, 'a waiter that crashes while the coordinator is paused'],
   [47, 'a holder that is paused and then killed'],
 ])('tells seed %i truly, which has %s', checkSeed);
+
+it('gives the token to nobody while a lost pass has not been repeated', () => {
+  const asks = ['sols', 'mit', 'tapmi', 'kmc', 'master'].map((name) => `7119ms enter ${name}`);
+  const instead = { election: 'hirschberg-sinclair', clock: 'cristian', mutex: 'token-ring' };
+  const run = journalRun(['4149ms wipe master 0.3s', '4969ms lose mit 0.3 6s', ...asks], { seed: 31, instead, spanS });
+  const [first] = lockTellers.crowd.story(run.journal.lastAt('crowd'), run.cast, width).steps;
+  expect(first.facts.text.map(({ kind }) => kind)).toEqual(['lock-at-first']);
+});
