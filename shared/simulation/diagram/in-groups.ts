@@ -180,8 +180,12 @@ export function layOutInGroups(
   function arrivalXOf(step: Step, { to, sentUs, endUs, outcome }: Arrow): number {
     const isMissed = ({ kind, node, atUs }: Mark): boolean =>
       kind === 'wait' && node === to && sentUs < atUs && atUs < endUs;
-    const wait = outcome === 'received' ? steps.findLast(({ marks }) => marks.some(isMissed)) : undefined;
-    return Math.max(extentOf(step).toX, extentOf(wait ?? step).toX);
+    if (outcome !== 'received' || !steps.some(({ marks }) => marks.some(isMissed))) return extentOf(step).toX;
+    // It arrives after the wait, and after what its receiver then sent.
+    const last = steps.findLast(
+      ({ arrows, marks }) => marks.some(isMissed) || arrows.some((one) => one.from === to && one.sentUs < endUs),
+    );
+    return Math.max(extentOf(step).toX, extentOf(last ?? step).toX + stepWidths.minInTwoRows);
   }
   const shown = steps.slice(0, count);
   const shownX = count < steps.length ? Math.max(stepWidths.min, sum(widths.slice(0, count))) : endX;

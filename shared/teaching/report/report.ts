@@ -151,11 +151,15 @@ function writeEpisode(episode: Episode, number: number, run: ReportedRun, note: 
 const toAscii = (html: string): string => html.replaceAll(/\P{ASCII}/gu, (symbol) => `&#${symbol.codePointAt(0)};`);
 
 export function writeRunReport(run: ReportedRun, choices: Choices = noChoices): Entry {
-  const episodes = run.episodes.filter((episode) => !choices.isLeftOut(episode));
+  const chosen = run.episodes.filter((episode) => !choices.isLeftOut(episode));
+  // Without a figure or a note, the section of a switch would only repeat its row in the table of changes.
+  const episodes = chosen.filter(
+    (one) => one.kind !== 'switch' || choices.noteOf(one).trim() !== '' || drawEpisode(one, run).length > 0,
+  );
   const offsets = drawOffsets(run);
   const sections = [
     writeCluster(run),
-    ...listGaps(run, run.episodes.length - episodes.length).map((gap) => tag('p', gap, 'note')),
+    ...listGaps(run, run.episodes.length - chosen.length).map((gap) => tag('p', gap, 'note')),
     ...(run.missing ?? []).map((sentence) => tag('p', sentence, 'note')),
     ...(offsets ? [keepTogether('<h2>The offsets of the clocks</h2>', writeFigure(offsets))] : []),
     ...writeCloseUps(run),

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { RunJournal } from '../../../../shared/monitor/journal/run-journal.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
-import { drawEpisode, drawOffsets } from '../../../../shared/teaching/report/figures.ts';
-import { clockAlgorithmsOf } from '../../../../shared/teaching/report/report.ts';
+import { drawOffsets } from '../../../../shared/teaching/report/figures.ts';
+import { clockAlgorithmsOf, writeRunReport } from '../../../../shared/teaching/report/report.ts';
 import { captureRun } from '../../../../shared/teaching/report/run.ts';
 import { readScenarioText } from '../../../helpers/swarm/chapter-scenario.ts';
 
@@ -34,12 +34,14 @@ it('names the algorithm that corrected the clocks before the one that a later sw
   expect(clockAlgorithmsOf(convergence, run)).toEqual(['berkeley', 'cristian']);
 });
 
-it('draws a switch only if a member missed it', () => {
-  const count = (...faults) => {
+it('gives a switch a section only if a member missed it, or if it has a note', () => {
+  const count = (note, ...faults) => {
     const run = capture({ election: 'bully', span: '9s' }, ...faults, '5s switch --clock cristian');
-    return drawEpisode(lastOf(run, 'switch'), run).length;
+    const episodes = [lastOf(run, 'switch')];
+    const { sections } = writeRunReport({ ...run, episodes }, { isLeftOut: () => false, noteOf: () => note });
+    return sections.filter((html) => html.includes('<h2>1. ')).length;
   };
-  expect([count(), count('3s kill a')]).toEqual([0, 1]);
+  expect([count(''), count('mine'), count('', '3s kill a')]).toEqual([0, 1, 1]);
 });
 
 it('draws no dashed line for a change, and no line across the chart without a label', () => {
