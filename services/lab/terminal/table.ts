@@ -7,7 +7,7 @@ import { pluralise } from '../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import type { Duration } from '../../../shared/core/time.ts';
 import { parseDuration } from '../../../shared/core/time.ts';
-import { describeSplitBrain, findAlerts, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
+import { describeSplitBrain, findAlerts, leadersOf, withoutOutdated } from '../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { caveatsOf, describeCheckDelay, summarisedVerdictsOf } from '../../../shared/monitor/sentences/caveats.ts';
 import { describeLastElection } from '../../../shared/monitor/sentences/election-result.ts';
@@ -117,16 +117,21 @@ function problemLines(state: StateView, layout: Layout): readonly string[] {
 
 /** The state with every verdict in full. Each is on one line, however long. */
 export function formatStatusTable(state: StateView, paint: Paint): readonly string[] {
+  const current = withoutOutdated(state);
+  // An alert contradicts a verdict that still says `holds`, so that is not green.
   const linesOf = (holds: boolean): readonly string[] =>
-    state.verdicts.filter(({ verdict }) => (verdict === 'holds') === holds).map((one) => verdictLine(one, paint));
+    state.verdicts
+      .filter(({ verdict }) => (verdict === 'holds') === holds)
+      .map((one) => verdictLine(one, current.includes(one) ? paint : plain));
   return [
     ...formatHead(state, Number.POSITIVE_INFINITY, paint),
+    ...findAlerts(state).map(({ text }) => `  ${text}`),
     ...linesOf(false),
     '',
     ...nodeLines(state, state.nodes, paint),
     '',
     ...state.faults.map((fault) => `  fault: ${formatFault(fault)}`),
-    ...electionLine(state, paint),
+    ...electionLine(state, current.length < state.verdicts.length ? plain : paint),
     ...criticalSectionLine(state, true).map((line) => `  ${line}`),
     ...linesOf(true),
   ];

@@ -12,6 +12,7 @@ import { wrapLine } from '../../../../services/lab/terminal/text.ts';
 import { formatWindow } from '../../../../services/lab/up/table-layout.ts';
 import { verdictOf } from '../../../../shared/checkers/verdict.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { noMemberTitle } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { realLimits } from '../../../helpers/unit/clock-limits.ts';
 
 type Node = StateView['nodes'][number];
@@ -98,6 +99,14 @@ it('the table has a line per node, marks the leader, and shows a dash for unknow
     '',
     '  clock.bound holds: 9 of 9 readings were within their error bound',
   ]);
+});
+
+it('the table says that no member runs, and then has nothing green', () => {
+  const paint = (style, text) => `<${style}>${text}`;
+  const none = state({ leader: null, term: null, nodes: [node('kmc', down), node('master', down)] });
+  expect(formatStatusTable(state(), paint).join()).toContain('<green>holds');
+  expect(formatStatusTable(none, paint)).toContain(`  ${noMemberTitle}.`);
+  expect(formatStatusTable(none, paint).join()).not.toContain('<green>');
 });
 
 it('the changes have the end of a violation, and its return', () => {
