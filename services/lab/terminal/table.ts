@@ -1,5 +1,6 @@
 /** The state of the cluster as text: its leader, a table of the nodes, what happened last, and the verdicts. */
 
+import { splitByStanding } from '../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { termNumberOf } from '../../../shared/core/protocol.ts';
 import { describeAge, describeBound, describeDuration, describeSigned } from '../../../shared/core/text/duration.ts';
@@ -118,6 +119,8 @@ function problemLines(state: StateView, layout: Layout): readonly string[] {
 /** The state with every verdict in full. Each is on one line, however long. */
 export function formatStatusTable(state: StateView, paint: Paint): readonly string[] {
   const current = withoutOutdated(state);
+  // The verdicts of these invariants hold again, but showed a violation.
+  const earlier = splitByStanding(state.verdicts).wrongEarlier.filter((one) => !state.verdicts.includes(one));
   // An alert contradicts a verdict that still says `holds`, so that is not green.
   const linesOf = (holds: boolean): readonly string[] =>
     state.verdicts
@@ -125,8 +128,9 @@ export function formatStatusTable(state: StateView, paint: Paint): readonly stri
       .map((one) => verdictLine(one, current.includes(one) ? paint : plain));
   return [
     ...formatHead(state, Number.POSITIVE_INFINITY, paint),
-    ...findAlerts(state).map(({ text }) => `  ${text}`),
+    ...findAlerts(state).flatMap(({ part, text }) => (part === 'all' ? `  ${text}` : [])),
     ...linesOf(false),
+    ...earlier.map((one) => verdictLine(one, paint, ' earlier')),
     '',
     ...nodeLines(state, state.nodes, paint),
     '',
@@ -208,8 +212,8 @@ function nodeLines(state: StateView, nodes: readonly NodeView[], paint: Paint): 
   return formatTable(rows, { leftColumns: 3, style }).map((line, row) => `${marks[row]} ${line}`);
 }
 
-const verdictLine = ({ rule: invariant, verdict, detail }: Verdict, paint: Paint): string =>
-  `  ${invariant} ${paint(styleOfVerdict[verdict], verdict)}${detail === '' ? '' : `: ${detail}`}`;
+const verdictLine = ({ rule: invariant, verdict, detail }: Verdict, paint: Paint, when = ''): string =>
+  `  ${invariant} ${paint(styleOfVerdict[verdict], verdict)}${when}${detail === '' ? '' : `: ${detail}`}`;
 
 const formatFault = ({ verb, args }: StateView['faults'][number]): string => [verb, ...args].join(' ');
 

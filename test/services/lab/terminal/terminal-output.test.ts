@@ -109,6 +109,14 @@ it('the table says that no member runs, and then has nothing green', () => {
   expect(formatStatusTable(none, paint).join()).not.toContain('<green>');
 });
 
+it('the table keeps a violation whose invariant holds again', () => {
+  const earlier = { rule: 'election.agreement', verdict: 'expected-violation', detail: 'kmc follows mit' };
+  const verdicts = [{ rule: earlier.rule, verdict: 'holds', detail: '', earlier }];
+  expect(formatStatusTable(state({ verdicts }), plain)).toContainEqual(
+    lineWith(earlier.rule, 'earlier', earlier.detail),
+  );
+});
+
 it('the changes have the end of a violation, and its return', () => {
   const violation = { verdict: 'expected-violation', finding: 'two nodes lead' };
   const over = { rule: 'election.one-leader', ...violation };

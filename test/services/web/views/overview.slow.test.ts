@@ -14,7 +14,7 @@ import { timeLeft } from '../../../../services/web/views/overview/timeouts.ts';
 import { describeChange } from '../../../../shared/monitor/sentences/changes.ts';
 import { describeStep } from '../../../../shared/monitor/steps/arrows.ts';
 import { electionDiagramOf, isStartUp, selectMessages } from '../../../../shared/monitor/steps/election/diagram.ts';
-import { describeOutcome } from '../../../../shared/monitor/steps/election/facts.ts';
+import { briefResultOf, describeOutcome } from '../../../../shared/monitor/steps/election/facts.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
@@ -180,23 +180,24 @@ describe('the last election', () => {
       starts: [{ node: 1, atUs: 467_000, suspicion: { atUs: 0 } }],
       winners: [1],
       leaders: [],
-      durationUs: 0,
+      partition: null,
+      durationUs: 5_000,
       delivered: 0,
       messageCount: 0,
     };
-    expect(describeOutcome(election, () => 'kmc')).toBe('kmc won; 0 messages delivered');
+    expect(briefResultOf(election)).toMatchObject({ winners: [1], durationUs: null });
   });
 
   function selectionAfterCrash(nodes, election) {
     const options = { scenario: { nodes, spanS: 10 }, instead: { election, mutex: null } };
     const { store, nameOf } = storeAfter(10, [`6s kill ${nodes}`], options);
     const whole = store.journal.lastAt('election', 10e6);
-    const { messages, note } = selectMessages(whole, nameOf, () => true);
-    return { note, ...electionDiagramOf(whole, [], nameOf, messages) };
+    const { messages, omission } = selectMessages(whole, () => true);
+    return { omission, ...electionDiagramOf(whole, [], nameOf, messages) };
   }
 
   it('of the ring follows one list, which grows by the id of each sender', () => {
-    const { arrows, marks, note } = selectionAfterCrash(5, 'ring');
+    const { arrows, marks, omission } = selectionAfterCrash(5, 'ring');
     const delivered = arrows.filter(({ outcome }) => outcome === 'received');
     const senders = delivered.slice(0, 4).map(({ from }) => from);
     expect(delivered.map(({ label }) => label)).toEqual([
@@ -204,15 +205,15 @@ describe('the last election', () => {
       ...senders.map(() => 'COORDINATOR'),
     ]);
     expect(marks.filter(({ kind }) => kind === 'step').map(({ node }) => node)).toEqual([senders[0]]);
-    expect(note).toMatch(/^\d nodes each sent a list/);
+    expect(omission).toMatchObject([{ kind: 'one-list-shown', initiator: senders[0] }]);
   });
 
   it('of ten members has only the messages of the winner', () => {
-    const { arrows, note } = selectionAfterCrash(10, 'bully');
+    const { arrows, omission } = selectionAfterCrash(10, 'bully');
     expect(arrows.filter(({ from, to }) => from !== 9 && to !== 9)).toEqual([]);
     expect(new Set(arrows.map(({ label }) => label))).toEqual(new Set(['ELECTION', 'OK', 'COORDINATOR']));
-    expect(note).toBe('Showing only messages to and from leslie.');
-    expect(selectionAfterCrash(5, 'bully').note).toBe('');
+    expect(omission).toEqual([{ kind: 'winners-shown', winners: [9] }]);
+    expect(selectionAfterCrash(5, 'bully').omission).toEqual([]);
   });
 
   it('is forgotten when a console that knows none takes over', () => {
