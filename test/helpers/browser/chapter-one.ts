@@ -12,7 +12,7 @@ const countInvariants = (page: Page) =>
       [...view.querySelectorAll(selector)].map(({ textContent }) => `${textContent}`);
     const sumOf = (selector: string) => textsOf(selector).reduce((sum, text) => sum + Number(/\d+/.exec(text)), 0);
     return {
-      all: sumOf('#verdicts-title'),
+      all: Number(/All (\d+)/.exec(textsOf('#verdicts-title').join())?.[1]),
       stated:
         sumOf('.invariants > summary') + textsOf('[aria-label="Earlier violations, by fault"] summary code').length,
       listed: new Set(textsOf('summary code')).size,
@@ -75,7 +75,7 @@ export async function followChapterOne(url: string, name: string): Promise<void>
   await page.getByText('Undoing all faults').first().waitFor();
   await expect.poll(story, { timeout: 60_000 }).toMatch(/The network was partitioned.*The partition ended/s);
   await expect.poll(() => faults.getByRole('button').count()).toBe(0);
-  await heading(/^All \d+ invariants hold/);
+  await heading(/^Earlier, .* All \d+ invariants hold now/);
   await expect
     .poll(() => countInvariants(page))
     .toSatisfy(({ all, stated, listed }) => all === stated && all === listed);

@@ -34,7 +34,8 @@ const nodesIn = ({ leader, nodes }) => ({
 });
 
 function verdictsIn(verdicts) {
-  const { wrongNow, wrongEarlier, undecided } = splitByStanding(verdicts);
+  // Only a console knows what its screens have shown.
+  const { wrongNow, wrongEarlier, undecided } = splitByStanding(verdicts.map(({ earlier, ...own }) => own));
   const list = (some) => some.map(({ rule, verdict }) => `${rule} ${verdict}`).toSorted();
   return { wrongNow: list(wrongNow), wrongEarlier: list(wrongEarlier), undecided: list(undecided) };
 }

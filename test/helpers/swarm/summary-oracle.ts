@@ -47,6 +47,11 @@ export function checkSummary(lines, { scenario, history }, pauses) {
         find(name, (e) => test(e, ...groups)) !== undefined;
     const hasPause = (isPaused) => (name) =>
       pauses.some((one) => one.node === idOf(name) && isNow(one.atUs) && one.isPaused === isPaused && one.isUp);
+    const wasDown = (name) =>
+      did(of('node.stopped'))(name) || [atUs - 500, untilUs].some((us) => !isUp(idOf(name), us));
+    const isAfter = (span, us) => isAbout(span, us - atUs) || Math.abs(readSpan(span) - us + atUs) < 1_000;
+    const hasEntered = (name, span) =>
+      later.some((e) => e.kind === 'mutex.entered' && e.node === idOf(name) && isAfter(span, e.trueUs));
     const partition = scenario.timeline.findLast(({ verb, at }) => verb === 'partition' && at < untilUs);
     const countOf = (kind) => later.filter((e) => e.kind === kind && isElectionKind(e.message.kind)).length;
     const hasLed = (id) => leads(id, untilUs) || later.some((e) => e.node === id && isWin(e));
@@ -101,18 +106,16 @@ export function checkSummary(lines, { scenario, history }, pauses) {
       ],
       [
         /^(.*) had to wait for (\w+)$/,
-        (names, peer) =>
-          did(of('node.stopped'))(peer) && idsOf(names).every((id) => id !== undefined && id !== idOf(peer)),
+        (names, peer) => wasDown(peer) && idsOf(names).every((id) => id !== undefined && id !== idOf(peer)),
       ],
+      [/^(\w+) was still down$/, wasDown],
+      [/^(\w+) entered (.*) later$/, hasEntered],
+      [/^the lock recovered after (.*), when (\w+) entered$/, (span, name) => hasEntered(name, span)],
       [
-        /^(\w+) entered (.*) later$/,
-        (name, span) =>
-          later.some(
-            (e) =>
-              e.kind === 'mutex.entered' &&
-              e.node === idOf(name) &&
-              (isAbout(span, e.trueUs - atUs) || Math.abs(readSpan(span) - e.trueUs + atUs) < 1_000),
-          ),
+        /^the lock had not recovered by the next change, (.*) later$/,
+        (span) =>
+          scenario.timeline.some(({ at }) => isAfter(span, at)) ||
+          later.some((e) => /^node\.(?:stopped|switched)$/.test(e.kind) && isAfter(span, e.trueUs)),
       ],
       [
         /^(.*) held the lock at the same time(, during a partition)?$/,

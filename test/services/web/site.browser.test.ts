@@ -190,7 +190,7 @@ describe('the site', () => {
       .click();
     await earlier.getByText('More than one leader', { exact: true }).waitFor();
     await page.getByText('The partition ended').waitFor();
-    await page.getByRole('heading', { name: /^All \d+ invariants hold\.$/ }).waitFor();
+    await page.getByRole('heading', { name: /^Earlier, .* All \d+ invariants hold now\.$/ }).waitFor();
     await page.close();
   });
 
