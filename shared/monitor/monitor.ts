@@ -191,8 +191,7 @@ export class Monitor {
     switch (frame.type) {
       case 'hello': {
         const previousIncarnation = node.incarnation;
-        if (previousIncarnation !== frame.incarnation && (node.state === 'running' || isSilent(node.state)))
-          this.#states.set(node, 'down', this.#snapshot.atUs);
+        if (previousIncarnation !== frame.incarnation) this.#endLastProcess(node, frame.processUs);
         recordHello(node, frame.bootId, frame.incarnation as Incarnation);
         for (const event of frame.summary ?? []) recordClockEvent(node, event);
         this.#checker.addHello(node, frame);
@@ -241,6 +240,14 @@ export class Monitor {
         node.failure = { summary: frame.summary, output: frame.output };
         break;
     }
+  }
+
+  /** A silent process has left no last report to count from, but it had ended before the next one began. */
+  #endLastProcess(node: NodeRecord, nextProcessUs = Number.POSITIVE_INFINITY): void {
+    const { atUs } = this.#snapshot;
+    if (node.state === 'running') this.#states.set(node, 'down', atUs);
+    else if (isSilent(node.state))
+      this.#states.set(node, 'down', Math.max(node.stateSinceUs, Math.min(atUs, nextProcessUs)));
   }
 
   /**

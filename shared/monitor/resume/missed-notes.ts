@@ -16,14 +16,24 @@ export class MissedNotes {
   readonly #run: StoredRun;
   /** The nodes whose address or port has said that no process exists. */
   readonly #gone = new Set<NodeId>();
+  /** The nodes whose crash the monitor will note by itself. */
+  readonly #restored = new Set<NodeId>();
 
   constructor(run: StoredRun) {
     this.#awaited = new Map(clusterStateOf(run.outline.entries).processes);
     this.#run = run;
   }
 
-  stateOf(node: NodeId): NodeState | undefined {
-    return this.#awaited.get(node)?.state;
+  wasDown(node: NodeId): boolean {
+    return this.#awaited.get(node)?.state === 'down';
+  }
+
+  /** The monitor would take a node of which it has never heard for one that is starting, and then for one that is down. */
+  restoreSilence(node: NodeRecord): void {
+    const { state, incarnation, sinceUs } = this.#awaited.get(node.id) ?? {};
+    if (!isSilent(state) || node.incarnation !== undefined) return;
+    Object.assign(node, { state, incarnation, stateSinceUs: sinceUs, gone: false, expectedUntilUs: 0 });
+    this.#restored.add(node.id);
   }
 
   recordGone(node: NodeId): void {
@@ -52,7 +62,7 @@ export class MissedNotes {
       const sinceUs = state === 'running' ? returnUsOf(node, stored) : this.#lastSignUs(node.id, stored, events);
       if (state === 'unreachable') this.#awaited.set(node.id, { ...stored, state, sinceUs: sinceUs as TrueTime });
       else this.#awaited.delete(node.id);
-      if (state === stored.state) return [];
+      if (state === stored.state || (state === 'down' && this.#restored.has(node.id))) return [];
       if (state === 'running') return noteOf('node.heard', process, sinceUs);
       return noteOf('node.silent', process, sinceUs, isSilent(state) ? { state } : {});
     });

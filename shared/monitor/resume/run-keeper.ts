@@ -84,6 +84,8 @@ export class RunKeeper {
 
   /** Call this when a node has reported its incarnation, at `nowUs`. */
   recordHello({ id, incarnation }: NodeRecord, nowUs: number): void {
+    // The end of the node's last process must come before the events of its next one.
+    if (this.#held === undefined) this.#addMissedNotes();
     if (this.#stored === undefined || this.#isContinued) return;
     const { run, notes } = this.#stored;
     const { journal, outline, progress } = run;
@@ -93,7 +95,7 @@ export class RunKeeper {
     this.#ends = outline.positions;
     const gap = { fromUs: progress.untilUs, toUs: nowUs };
     journal.run &&= { ...journal.run, gaps: [...journal.run.gaps, gap].slice(-maxGaps) };
-    for (const node of this.#nodes) if (notes.stateOf(node.id) === 'down') node.expectedUntilUs = 0;
+    for (const node of this.#nodes) if (notes.wasDown(node.id)) node.expectedUntilUs = 0;
   }
 
   recordGone(node: NodeId): void {
@@ -113,7 +115,7 @@ export class RunKeeper {
   /** No more entries up to `atUs` are expected. */
   advanceTo(atUs: number, checked: Checked): void {
     if (this.#held !== undefined) this.#begin(this.#held.sort(byTime), checked);
-    for (const note of this.#stored?.notes.take(this.#nodes) ?? []) this.observe(note);
+    this.#addMissedNotes();
     const { setup, elections, beganUs } = checked;
     this.#writer.assumeSetup(setup);
     this.#writer.advanceTo(atUs, this.#joined?.elections.take(atUs, elections, beganUs) ?? elections);
@@ -124,6 +126,13 @@ export class RunKeeper {
         : { node: id, atUs: Math.min(watermark, atUs) },
     );
     this.#progress = { untilUs: atUs, checkedUntilUs: checked.untilUs, setup: this.#writer.setup, reports };
+  }
+
+  #addMissedNotes(): void {
+    const notes = this.#stored?.notes;
+    if (notes === undefined) return;
+    for (const note of notes.take(this.#nodes)) this.observe(note);
+    for (const node of this.#nodes) notes.restoreSilence(node);
   }
 
   #isStored({ kind, node, incarnation, seq }: HistoryEvent): boolean {

@@ -102,6 +102,7 @@ export class WatchedCluster {
     // The console sends the active link faults to a node that starts.
     if (this.partition !== undefined) process.host.recordLinkFault(this.partition);
     const { name, role } = box.node;
+    const processUs = this.sim.now() - 1;
     const watchers = new Watchers({
       hello: () => ({
         version: 'test',
@@ -109,6 +110,7 @@ export class WatchedCluster {
         name,
         role,
         incarnation: process.incarnation,
+        processUs,
         ...setupOf(process),
         ...generationOf(process),
       }),

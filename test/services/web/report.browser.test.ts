@@ -19,7 +19,7 @@ async function exportFrom(url: string, format: string): Promise<string> {
   return out;
 }
 
-it('saves the same files as the command, keeps a note over a reload, and needs no console', async () => {
+it('saves the same files as the command, keeps the choices over a reload, and needs no console', async () => {
   const lab = await startSimulated({ timeline: [{ at: 6e6, verb: 'kill', node: 'master' }] }, 12);
   const browser = await startChromium();
   onTestFinished(async () => {
@@ -44,6 +44,7 @@ it('saves the same files as the command, keeps a note over a reload, and needs n
   expect(await save('Save as CSV')).toBe(await exportFrom(lab.url, '--offsets'));
   await dialog.getByText(/sols won/).click();
   await dialog.getByLabel('Your note').fill('4 < 5');
+  await dialog.getByLabel(/master won/).uncheck();
   expect(await seriousViolationsOn(page)).toEqual([]);
   expect(errors).toEqual([]);
 
@@ -55,7 +56,6 @@ it('saves the same files as the command, keeps a note over a reload, and needs n
   await open();
   expect(await dialog.getByLabel('Your note').inputValue()).toBe('4 < 5');
   await dialog.getByLabel('Name', { exact: true }).fill('Asha');
-  await dialog.getByLabel(/master won/).uncheck();
   const html = await save('Save');
   expect(html).toMatch(/Asha.*sols won.*4 &#60; 5/s);
   expect(html).not.toMatch(/master won|operator|token=/);

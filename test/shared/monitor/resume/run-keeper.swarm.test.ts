@@ -95,6 +95,25 @@ it('notes a pause that began in its gap, as the cause of the election', async ()
   expectSameStory(await watchBoth({ lines, gaps: [[9, 12]], endS: 30 }));
 });
 
+it.each([
+  [[]],
+  [[[20, 'kill', 2]]],
+  [
+    [
+      [20, 'kill', 2],
+      [20.1, 'start', 2],
+    ],
+  ],
+])('shows the states of the nodes that were down or silent, and then %j', async (later) => {
+  const lines = [[6, 'kill', 1], [8, 'pause', 2], ...later];
+  const both = await watchBoth({ lines, gaps: [[14, 15]], endS: 26 });
+  const listStates = ({ cluster }) => cluster.monitor.snapshot.state.nodes.map(({ state }) => state);
+  expect(listStates(both)).toEqual(listStates(both.twin));
+  const kinds = both.journal.changes.filter(({ fromUs }) => fromUs >= 20e6).map(({ kind }) => kind);
+  expect(kinds).toEqual(['crashed', 'restarted'].slice(0, later.length));
+  expectSameStory(both);
+});
+
 it('follows clocks that were still coming together', async () => {
   const { journal, whole } = await watchBoth({ lines: [], gaps: [[2, 3]], endS: 15 });
   const [{ id, origin, togetherUs }] = ofKind(whole, 'convergence');
