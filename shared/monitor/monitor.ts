@@ -350,10 +350,12 @@ export class Monitor {
   /** The nodes may have started before the console. Their first events must not come one node after another. */
   #writeJournal({ atUs, state }: Snapshot): void {
     const { beganAt, checks, at: checkedUs } = this.#checker;
-    if (beganAt === undefined) return;
+    if (beganAt === undefined && !this.#keeper.canContinue()) return;
     const elections = checks.elections?.takeRecent(checkedUs) ?? [];
     const checked = { beganUs: beganAt, untilUs: checkedUs, setup: state.setup, elections };
-    this.#keeper.advanceTo(this.#queue.deliverUpTo(atUs, this.nodes), checked);
+    // A continued run begins with all that the nodes have kept. A recent sign of an absent node is from before its crash.
+    const isContinuing = this.#keeper.continued !== undefined && !this.#keeper.hasBegun;
+    this.#keeper.advanceTo(this.#queue.deliverUpTo(atUs, isContinuing ? [] : this.nodes), checked);
   }
 
   /** Adds what the earlier consoles of this run have found. */

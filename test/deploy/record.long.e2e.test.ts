@@ -41,9 +41,14 @@ test('the first run’s report has all its elections and the note', { timeout: 9
   await untilWon(3);
   await page.getByRole('heading', { name: /tapmi won/ }).waitFor();
   const dialog = await openReport(page);
-  await dialog.getByText(/Election.*sols won/).click();
+  const solsWon = /Election.*sols won/;
+  await expect.poll(() => dialog.innerText()).toMatch(solsWon);
+  await dialog.getByText(solsWon).last().click();
   await dialog.getByLabel('Your note').fill('sols had the highest id.');
-  await dialog.getByLabel(/Clocks/).first().uncheck();
+  await dialog
+    .getByLabel(/Clocks/)
+    .first()
+    .uncheck();
   await dialog.getByRole('button', { name: 'Close' }).click();
 
   await here.compose('kill', 'console');
@@ -60,7 +65,7 @@ test('the first run’s report has all its elections and the note', { timeout: 9
   const winners = winnersIn(whole);
   expect(winners.slice(-4)).toEqual(['master', 'sols', 'tapmi', 'mit']);
   await page.goto(`${here.console}/#view=history`);
-  await page.getByText('The console did not run for').waitFor();
+  await page.getByText('The console restarted').waitFor();
   await page.close();
 
   attached.kill('SIGINT');
@@ -72,11 +77,15 @@ test('the first run’s report has all its elections and the note', { timeout: 9
   const { page: next, errors } = await openPage(context, {});
   await next.goto(here.console);
   await (await openReport(next)).getByLabel('Run').selectOption({ index: 1 });
-  await next.getByRole('dialog').getByText(/Election.*mit won/).first().waitFor();
+  await next
+    .getByRole('dialog')
+    .getByText(/Election.*mit won/)
+    .first()
+    .waitFor();
   const saved = `${(await saveFile(next, 'Save without a name')).bytes}`;
   // The members stop one after another, so Ctrl-C may cause a further election.
   expect(winnersIn(saved).slice(0, winners.length)).toEqual(winners);
-  expect(textOf(saved)).toMatch(/left out 1 of.*The console did not run for.*sols won.*My note: sols had the highest id\./s);
+  expect(textOf(saved)).toMatch(/left out 1 of.*The console restarted.*sols won.*My note: sols had the highest id\./s);
   const exported = await here.compose('run', '--rm', '--no-deps', '-T', 'lockstep', 'export', '--report', '--previous');
   expect(winnersIn(exported)).toEqual(winnersIn(saved));
   expect(errors).toEqual([]);

@@ -13,11 +13,12 @@ import type { JournalNode } from '../journal/recent-past.ts';
 export type ElectionSettings = Pick<CheckedCluster, 'election' | 'faults'>;
 
 export class MissedElections {
+  /** It has found the elections that began by this time. */
+  untilUs = 0;
   readonly #nodes: readonly JournalNode[];
   /** `undefined` once the live checker has taken over. */
   #checker: RunChecker | undefined;
   #state = initialClusterState;
-  #endedUs = 0;
 
   constructor(nodes: readonly JournalNode[], { election, faults }: ElectionSettings) {
     this.#nodes = nodes;
@@ -41,9 +42,9 @@ export class MissedElections {
 
   /** Returns the elections for the journal. The `live` ones count from the first moment at which none is running. */
   take(atUs: number, live: readonly RecentElection[], beganUs: number): readonly RecentElection[] {
-    if (this.#checker === undefined) return live.filter(({ began }) => began > this.#endedUs);
+    if (this.#checker === undefined) return live.filter(({ began }) => began > this.untilUs);
     const own = this.#checker.elections?.takeRecent(atUs as TrueTime) ?? [];
-    this.#endedUs = atUs;
+    this.untilUs = atUs;
     if (atUs >= beganUs && own.every(({ isOver }) => isOver)) this.#checker = undefined;
     return own;
   }

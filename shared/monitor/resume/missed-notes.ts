@@ -24,6 +24,10 @@ export class MissedNotes {
     this.#run = run;
   }
 
+  isAbsent({ id, connected }: NodeRecord): boolean {
+    return !connected && this.#gone.has(id);
+  }
+
   wasDown(node: NodeId): boolean {
     return this.#awaited.get(node)?.state === 'down';
   }

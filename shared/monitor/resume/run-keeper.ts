@@ -32,7 +32,8 @@ export interface KeptRuns {
 
 /** What the checks have reached. */
 export interface Checked {
-  readonly beganUs: number;
+  /** `undefined` while they wait for a node. */
+  readonly beganUs: number | undefined;
   readonly untilUs: number;
   readonly setup: SetupView | null;
   readonly elections: readonly RecentElection[];
@@ -72,6 +73,10 @@ export class RunKeeper {
     return this.continued?.journal ?? this.#writer.journal;
   }
 
+  get hasBegun(): boolean {
+    return this.#held === undefined;
+  }
+
   /** The stored run, if this console continues it. */
   get continued(): StoredRun | undefined {
     return this.#isContinued ? this.#stored?.run : undefined;
@@ -85,7 +90,7 @@ export class RunKeeper {
   /** Call this when a node has reported its incarnation, at `nowUs`. */
   recordHello({ id, incarnation }: NodeRecord, nowUs: number): void {
     // The end of the node's last process must come before the events of its next one.
-    if (this.#held === undefined) this.#addMissedNotes();
+    if (this.hasBegun) this.#addMissedNotes();
     if (this.#stored === undefined || this.#isContinued) return;
     const { run, notes } = this.#stored;
     const { journal, outline, progress } = run;
@@ -96,6 +101,14 @@ export class RunKeeper {
     const gap = { fromUs: progress.untilUs, toUs: nowUs };
     journal.run &&= { ...journal.run, gaps: [...journal.run.gaps, gap].slice(-maxGaps) };
     for (const node of this.#nodes) if (notes.wasDown(node.id)) node.expectedUntilUs = 0;
+  }
+
+  /** A continued run need not wait for the checks, which wait for nodes that the run knows to be absent. */
+  canContinue(): boolean {
+    const notes = this.#isContinued ? this.#stored?.notes : undefined;
+    if (notes === undefined) return false;
+    const runs = ({ state }: NodeRecord): boolean => state === 'running';
+    return this.hasBegun || (this.#nodes.some(runs) && this.#nodes.every((node) => runs(node) || notes.isAbsent(node)));
   }
 
   recordGone(node: NodeId): void {
@@ -116,7 +129,7 @@ export class RunKeeper {
   advanceTo(atUs: number, checked: Checked): void {
     if (this.#held !== undefined) this.#begin(this.#held.sort(byTime), checked);
     this.#addMissedNotes();
-    const { setup, elections, beganUs } = checked;
+    const { setup, elections, beganUs = Number.POSITIVE_INFINITY } = checked;
     this.#writer.assumeSetup(setup);
     this.#writer.advanceTo(atUs, this.#joined?.elections.take(atUs, elections, beganUs) ?? elections);
     this.#joined?.splice.update();
@@ -125,7 +138,8 @@ export class RunKeeper {
         ? ((this.#progress ?? this.continued?.progress)?.reports.find(({ node }) => node === id) ?? [])
         : { node: id, atUs: Math.min(watermark, atUs) },
     );
-    this.#progress = { untilUs: atUs, checkedUntilUs: checked.untilUs, setup: this.#writer.setup, reports };
+    const checkedUntilUs = Math.max(checked.untilUs, this.#joined?.elections.untilUs ?? 0);
+    this.#progress = { untilUs: atUs, checkedUntilUs, setup: this.#writer.setup, reports };
   }
 
   #addMissedNotes(): void {
@@ -146,7 +160,7 @@ export class RunKeeper {
     this.#joined?.elections.observe(event);
   }
 
-  #begin(held: readonly HistoryEvent[], { beganUs, setup }: Checked): void {
+  #begin(held: readonly HistoryEvent[], { beganUs = 0, setup }: Checked): void {
     this.#held = undefined;
     if (this.#stored !== undefined && this.#isContinued) {
       this.#continue(this.#stored.run, this.#stored.notes, held);

@@ -7,7 +7,7 @@ import type { Gap } from '../journal/journal.ts';
 
 /** For a list of changes, so it has no full stop at its end. */
 export const describeGap = ({ fromUs, toUs }: Gap): string =>
-  `The console did not run for ${describeDuration(toUs - fromUs)}. This time is known only from the nodes that kept running`;
+  `The console restarted, so the next ${describeDuration(toUs - fromUs)} are known only from the nodes that kept running`;
 
 export const damageSentence = 'The stored file of this run is damaged, so some of the run may be missing.';
 

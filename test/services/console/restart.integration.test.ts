@@ -64,7 +64,7 @@ it('continues the run after a restart of the console, and exports it after one o
     finding: violation.finding,
   });
   const report = await lockstep('export', '--report');
-  expect(report).toContain('The console did not run for');
+  expect(report).toContain('The console restarted');
   expect(report).not.toContain('The recording began after');
 
   first.signal('SIGINT');

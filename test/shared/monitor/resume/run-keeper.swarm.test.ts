@@ -114,6 +114,15 @@ it.each([
   expectSameStory(both);
 });
 
+it('goes on at once, without waiting for a member that is down', async () => {
+  const lines = [
+    [6, 'kill', 1],
+    [12.5, 'kill', 5],
+  ];
+  const { journal } = await watchWithRestarts({ folder: temporaryFolder(), lines, gaps: [[10, 11]], endS: 15.5 });
+  expect(journal.lastAt('election')).toMatchObject({ winners: [4], cause: { kind: 'crashed', nodes: [5] } });
+});
+
 it('follows clocks that were still coming together', async () => {
   const { journal, whole } = await watchBoth({ lines: [], gaps: [[2, 3]], endS: 15 });
   const [{ id, origin, togetherUs }] = ofKind(whole, 'convergence');
