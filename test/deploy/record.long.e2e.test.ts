@@ -1,10 +1,10 @@
 /** A student's run and notes survive a killed console, a closed tab, and a restart of the whole cluster. */
 import { once } from 'node:events';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFailed, onTestFinished, test } from 'vitest';
 import { fetchJournal } from '../../services/lab/client/console-client.ts';
 import { openPage, startChromium } from '../helpers/browser/chromium.ts';
 import { saveFile, textOf } from '../helpers/browser/lab-record.ts';
-import { eventually, json, start } from '../helpers/e2e/cluster.ts';
+import { eventually, json, report, start } from '../helpers/e2e/cluster.ts';
 
 const winnersIn = (html: string): readonly string[] =>
   [...html.matchAll(/<h2>\d+\. Election[^<]*?(\w+) won/g)].map(([, name]) => name);
@@ -13,13 +13,21 @@ test('the first run’s report has all its elections and the note', { timeout: 9
   const { here, end } = await start();
   onTestFinished(end);
   const attached = here.spawnCompose('up', '--no-build', '--no-recreate');
-  attached.stdout.resume();
   onTestFinished(() => void attached.kill());
+  await once(attached.stdout.resume(), 'data');
   const browser = await startChromium();
   onTestFinished(() => browser.close());
   const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
   context.setDefaultTimeout(90_000);
-  const { page } = await openPage(context, {});
+  async function openTab() {
+    const opened = await openPage(context, {});
+    onTestFailed(() => report(`the page's errors: ${opened.errors.join('; ')}`));
+    // Chromium cancels its downloads when a container starts or ends, so the page must have all its code before that.
+    await opened.page.goto(here.console, { waitUntil: 'networkidle' });
+    await opened.page.getByRole('heading', { name: /master won/ }).waitFor();
+    await (await openReport(opened.page)).getByRole('button', { name: 'Close' }).click();
+    return opened;
+  }
   const readJournal = async () => (await fetchJournal({ consoleUrl: here.console })).journal;
   const untilWon = (id: number) =>
     eventually(
@@ -33,8 +41,8 @@ test('the first run’s report has all its elections and the note', { timeout: 9
     return tab.getByRole('dialog');
   };
 
-  await page.goto(here.console);
   await untilWon(5);
+  const { page } = await openTab();
   await here.compose('kill', 'master');
   await untilWon(4);
   await here.compose('kill', 'sols');
@@ -74,8 +82,7 @@ test('the first run’s report has all its elections and the note', { timeout: 9
   await here.compose('up', '--detach', '--no-build');
   await untilWon(5);
   expect((await readJournal()).run.gaps).toEqual([]);
-  const { page: next, errors } = await openPage(context, {});
-  await next.goto(here.console);
+  const { page: next, errors } = await openTab();
   await (await openReport(next)).getByLabel('Run').selectOption({ index: 1 });
   await next
     .getByRole('dialog')
@@ -86,9 +93,9 @@ test('the first run’s report has all its elections and the note', { timeout: 9
   // The members stop one after another, so Ctrl-C may cause a further election.
   expect(winnersIn(saved).slice(0, winners.length)).toEqual(winners);
   expect(textOf(saved)).toMatch(/left out 1 of.*The console restarted.*sols won.*My note: sols had the highest id\./s);
+  expect(errors).toEqual([]);
   const exported = await here.compose('run', '--rm', '--no-deps', '-T', 'lockstep', 'export', '--report', '--previous');
   expect(winnersIn(exported)).toEqual(winnersIn(saved));
-  expect(errors).toEqual([]);
 
   await here.compose('down', '--volumes', '--timeout', '2');
   await here.compose('up', '--detach', '--no-build');

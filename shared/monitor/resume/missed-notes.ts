@@ -24,8 +24,9 @@ export class MissedNotes {
     this.#run = run;
   }
 
-  isAbsent({ id, connected }: NodeRecord): boolean {
-    return !connected && this.#gone.has(id);
+  /** A record that has never had a connection counts as gone too, so that alone proves nothing. */
+  isAbsent({ id, gone }: NodeRecord): boolean {
+    return gone && this.#gone.has(id);
   }
 
   wasDown(node: NodeId): boolean {
@@ -73,9 +74,10 @@ export class MissedNotes {
   }
 
   /** Returns `undefined` if nothing new is known of the stored process. The checks wait for every node but a device. */
-  #findState({ id, role, incarnation, state }: NodeRecord, stored: Process): NodeState | undefined {
-    if (incarnation === stored.incarnation) return state === 'running' ? state : undefined;
-    if (incarnation !== undefined || this.#gone.has(id)) return 'down';
+  #findState(node: NodeRecord, stored: Process): NodeState | undefined {
+    const { role, incarnation = stored.incarnation, state } = node;
+    if (incarnation !== stored.incarnation || this.isAbsent(node)) return 'down';
+    if (node.incarnation !== undefined) return state === 'running' ? state : undefined;
     const isOverdue = role !== 'device' || state !== 'starting';
     return stored.state === 'running' && isOverdue ? 'unreachable' : undefined;
   }
@@ -83,7 +85,8 @@ export class MissedNotes {
   /** A crash counts from the last sign of life: the node's last report, or the last that a peer has heard of it. */
   #lastSignUs(node: NodeId, { incarnation, sinceUs }: Process, events: readonly HistoryEvent[]): number {
     const isOfNextProcess = (event: HistoryEvent): boolean =>
-      event.node === node || (event.kind === 'heartbeat.trusted' && event.peer === node && event.start > incarnation);
+      (event.node === node && event.incarnation !== incarnation) ||
+      (event.kind === 'heartbeat.trusted' && event.peer === node && event.start > incarnation);
     const nextUs = events.find(isOfNextProcess)?.trueUs ?? Number.POSITIVE_INFINITY;
     let lastUs = Math.max(sinceUs, this.#run.progress.reports.find((report) => report.node === node)?.atUs ?? 0);
     for (const event of events) {
@@ -92,7 +95,8 @@ export class MissedNotes {
         event.kind === 'heartbeat.suspected'
           ? { node: event.peer, atUs: event.trueUs - event.silent }
           : signOfLifeIn(event);
-      if (sign?.node === node) lastUs = Math.max(lastUs, Math.round(sign.atUs));
+      if (event.node === node) lastUs = Math.max(lastUs, event.trueUs);
+      else if (sign?.node === node) lastUs = Math.max(lastUs, Math.round(sign.atUs));
     }
     return lastUs;
   }

@@ -63,3 +63,36 @@ it('saves the same files as the command, keeps the choices over a reload, and ne
   const [svg] = await Promise.all([page.waitForEvent('download'), dialog.locator('details[open] button').click()]);
   expect(svg.suggestedFilename()).toMatch(/^election-\d+\.svg$/);
 });
+
+it('keeps the note of a simulated run for a new tab, until the work is removed', async () => {
+  const lab = await startSimulated({}, 1);
+  const browser = await startChromium();
+  onTestFinished(async () => {
+    await browser.close();
+    await lab.stop();
+  });
+  const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
+  context.setDefaultTimeout(60_000);
+  const { origin } = new URL(lab.url);
+  async function openNote(url: string) {
+    const page = await context.newPage();
+    await page.goto(url);
+    await page.getByRole('heading', { name: /master won/ }).waitFor();
+    await page.getByRole('button', { name: 'Save a report' }).click();
+    const row = page.getByRole('dialog').locator('details', { hasText: 'master won' });
+    if ((await row.getAttribute('open')) === null) await row.locator('summary').click();
+    return { page, note: row.getByLabel('Your note') };
+  }
+
+  const first = await openNote(`${origin}/?simulated`);
+  await first.note.fill('5 is the highest id');
+  await first.page.close();
+  const second = await openNote(`${origin}/?simulated`);
+  expect(await second.note.inputValue()).toBe('5 is the highest id');
+  const exercises = await context.newPage();
+  await exercises.goto(`${origin}/#view=exercises`);
+  await exercises.getByRole('button', { name: 'Remove my work' }).click();
+  await exercises.getByText('the notes of your report').waitFor();
+  await exercises.getByRole('button', { name: 'Remove', exact: true }).click();
+  await expect.poll(() => second.note.inputValue()).toBe('');
+});

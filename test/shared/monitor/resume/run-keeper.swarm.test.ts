@@ -123,6 +123,9 @@ it('goes on at once, without waiting for a member that is down', async () => {
   expect(journal.lastAt('election')).toMatchObject({ winners: [4], cause: { kind: 'crashed', nodes: [5] } });
 });
 
+it('notes the crash of a node that it has reached, but never seen running', async () =>
+  expectSameStory(await watchBoth({ lines: [[12, 'kill', 5]], gaps: [[11.67, 11.97]], endS: 20 })));
+
 it('follows clocks that were still coming together', async () => {
   const { journal, whole } = await watchBoth({ lines: [], gaps: [[2, 3]], endS: 15 });
   const [{ id, origin, togetherUs }] = ofKind(whole, 'convergence');

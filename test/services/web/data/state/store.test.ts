@@ -186,6 +186,19 @@ describe('a restarted console', () => {
     expect(texts()).toEqual(['kmc started', 'kmc crashed', 'mit started', 'kmc started']);
   });
 
+  it('leaves the page its copy of the last run, unless it continues that run', () => {
+    const journalOf = (id: string, changes = []) =>
+      ({ type: 'journal', run: { id, gaps: [] }, episodes: [], changes, curve: { samples: [] } }) as const;
+    const changes = [{ id: 1, kind: 'started', fromUs: 0 }];
+    store.apply(journalOf('first', changes), 0);
+    store.apply(restarted, 0);
+    store.apply(journalOf('first', changes), 0);
+    expect([store.journal.changes, store.lastRun]).toEqual([changes, undefined]);
+    store.apply({ ...hello, epoch: 3 }, 0);
+    store.apply(journalOf('second'), 0);
+    expect([store.journal.changes, store.lastRun?.journal.changes]).toEqual([[], changes]);
+  });
+
   it('causes no announcement while it does not know yet which nodes are up', () => {
     const down = stateView({
       leader: null,
