@@ -268,8 +268,8 @@ const setActivities = (state: ClusterState, node: NodeId, activities: Activities
 /** `undefined` removes the entry. */
 function withEntry<V>(map: ReadonlyMap<NodeId, V>, node: NodeId, value: V | undefined): ReadonlyMap<NodeId, V> {
   if (map.get(node) === value) return map;
-  const copy = new Map(map);
-  if (value === undefined) copy.delete(node);
-  else copy.set(node, value);
-  return copy;
+  // A loop copies a small map faster than `new Map(map)` does.
+  const copy = new Map<NodeId, V>();
+  for (const [id, old] of map) if (id !== node || value !== undefined) copy.set(id, old);
+  return value === undefined ? copy : copy.set(node, value);
 }
