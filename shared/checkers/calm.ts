@@ -14,9 +14,8 @@
 import type { Assumption } from '../core/assumptions.ts';
 import type { ProgramPart } from '../core/program.ts';
 import type { NodeId } from '../core/protocol.ts';
-import { clause, nodeName, type Text } from '../core/text/clause.ts';
+import { clause } from '../core/text/clause.ts';
 import { type Duration, later, none, sum, type TrueTime } from '../core/time.ts';
-import type { EventOf } from '../runtime/history.ts';
 import { type BrokenAssumption, type BrokenAssumptions, type Cause, forever } from './broken-assumptions.ts';
 import type { Cluster } from './cluster.ts';
 import type { Faults } from './faults.ts';
@@ -63,8 +62,8 @@ export class Calm {
   readonly #faults: Faults;
   readonly #broken: BrokenAssumptions;
   readonly #needs: CalmNeeds;
-  /** The latest start or stop of a member, and when a failure detector last noticed one. */
-  #membership: BrokenAssumption | undefined;
+  /** When a failure detector last noticed a start or a stop. */
+  #noticedAt = 0 as TrueTime;
   /** The members that have followed no leader since their start, and may be waiting for the others. */
   readonly #waiting = new Map<NodeId, { readonly startedAt: TrueTime; isReturn: boolean; until: TrueTime }>();
   #lastWaitEnd = 0 as TrueTime;
@@ -85,16 +84,11 @@ export class Calm {
     },
     'node.started': (event, node, at) => {
       if (event.role !== 'member' || this.#faults.isBeginning(event)) return;
-      this.#noteMembership(event, clause`${nodeName(event.name)} started`);
+      this.#endWait(node, at);
       const { waits } = this.#faults;
       if (waits) this.#waiting.set(node, { startedAt: at, isReturn: false, until: later(at, waits.atStart) });
     },
     'election.elected': (_event, node, at) => this.#endWait(node, at),
-    'node.stopped': (event, node, at) => {
-      this.#endWait(node, at);
-      if (this.#cluster.members.has(node))
-        this.#noteMembership(event, clause`${this.#cluster.name(node)} ${event.how}`);
-    },
     'heartbeat.trusted': ({ peer }, node, at) => {
       this.#extendWait(node, peer, at);
       if (!this.#cluster.detectorStateOf(node).has(peer)) this.#noteNoticed(at);
@@ -105,7 +99,7 @@ export class Calm {
   /** Until this time, a member that has started may be waiting for the others. */
   get waitsEnd(): TrueTime {
     let end = this.#lastWaitEnd;
-    for (const { until } of this.#waiting.values()) if (until > end) end = until;
+    for (const node of this.#waiting.keys()) end = Math.max(end, this.#waitEndOf(node)) as TrueTime;
     return end;
   }
 
@@ -160,14 +154,18 @@ export class Calm {
     return this.findDisturbance('trusted', { since, at }) === undefined ? since : this.#recoveredAt;
   }
 
-  #noteMembership(event: EventOf<'node.started' | 'node.stopped'>, description: Text): void {
-    const { node, trueUs: at } = event;
-    this.#membership = {
+  /** The latest start or stop of a member, until a failure detector last noticed one. */
+  #findMembershipChange(): BrokenAssumption | undefined {
+    const cluster = this.#cluster;
+    const { start, stop } = [...cluster.state.processes].findLast(([id]) => cluster.members.has(id))?.[1] ?? {};
+    const event = stop ?? (start && !this.#faults.isBeginning(start) ? start : undefined);
+    if (event === undefined) return undefined;
+    return {
       assumption: 'stable-membership',
-      of: [node],
-      from: at,
-      until: at,
-      description,
+      of: [event.node],
+      from: event.trueUs,
+      until: Math.max(event.trueUs, this.#noticedAt) as TrueTime,
+      description: clause`${cluster.name(event.node)} ${stop?.how ?? 'started'}`,
       proof: [event],
     };
   }
@@ -181,20 +179,23 @@ export class Calm {
     wait.until = later(at, wait.isReturn ? waits.atReturn : waits.atStart);
   }
 
+  #waitEndOf(node: NodeId): number {
+    const stoppedAt = this.#cluster.state.processes.get(node)?.stop?.trueUs ?? forever;
+    return Math.min(stoppedAt, this.#waiting.get(node)?.until ?? 0);
+  }
+
   #endWait(node: NodeId, at: TrueTime): void {
-    const wait = this.#waiting.get(node);
-    if (wait === undefined) return;
-    this.#lastWaitEnd = Math.max(this.#lastWaitEnd, Math.min(at, wait.until)) as TrueTime;
+    this.#lastWaitEnd = Math.max(this.#lastWaitEnd, Math.min(at, this.#waitEndOf(node))) as TrueTime;
     this.#waiting.delete(node);
   }
 
-  #noteNoticed(until: TrueTime): void {
-    this.#membership &&= { ...this.#membership, until };
+  #noteNoticed(at: TrueTime): void {
+    this.#noticedAt = at;
   }
 
   /** A detector that takes longer than it may is no reason. */
   #findUnnoticedChange(since: TrueTime): BrokenAssumption | undefined {
-    const change = this.#membership;
+    const change = this.#findMembershipChange();
     if (change === undefined) return undefined;
     const until = Math.max(change.until, this.waitsEnd) as TrueTime;
     const isWithin = (wait: Duration): boolean => later(later(until, wait), this.#needs.aftermath) >= since;

@@ -50,6 +50,7 @@ export interface Activities {
 
 /** A paused or unreachable node is up: it still leads, waits or holds the lock. A node that is down does none of these. */
 export interface ClusterState {
+  /** The one that started or stopped last is last. */
   readonly processes: ReadonlyMap<NodeId, Process>;
   readonly up: ReadonlyMap<NodeId, Incarnation>;
   readonly follows: ReadonlyMap<NodeId, Elected>;
@@ -77,7 +78,7 @@ export function nextClusterState(state: ClusterState, entry: HistoryEntry): Clus
     case 'node.started':
       return startProcess(state, entry, entry);
     case 'node.stopped':
-      return updateProcess(endProcess(noteAlive(state, entry), entry), entry.node, { stop: entry });
+      return stopProcess(endProcess(noteAlive(state, entry), entry), entry);
     case 'node.silent':
       return noteSilent(state, entry, notedState(entry) as Process['state']);
     case 'node.heard':
@@ -196,10 +197,15 @@ function startProcess(state: ClusterState, { node, incarnation, trueUs }: Header
   };
   return {
     ...setActivities(state, node, undefined),
-    processes: withEntry(state.processes, node, started),
+    processes: withLast(state.processes, node, started),
     up: withEntry(state.up, node, incarnation),
     linkFaults: same === undefined ? releaseLinkFaults(state.linkFaults, node) : state.linkFaults,
   };
+}
+
+function stopProcess(state: ClusterState, stop: EventOf<'node.stopped'>): ClusterState {
+  const ended = state.processes.get(stop.node) as Process;
+  return { ...state, processes: withLast(state.processes, stop.node, { ...ended, stop }) };
 }
 
 function endProcess(state: ClusterState, { node, trueUs }: Header): ClusterState {
@@ -264,6 +270,9 @@ const setActivities = (state: ClusterState, node: NodeId, activities: Activities
   waiting: withEntry(state.waiting, node, activities?.waiting),
   inside: withEntry(state.inside, node, activities?.inside),
 });
+
+const withLast = <V>(map: ReadonlyMap<NodeId, V>, node: NodeId, value: V): ReadonlyMap<NodeId, V> =>
+  withEntry(withEntry(map, node, undefined), node, value);
 
 /** `undefined` removes the entry. */
 function withEntry<V>(map: ReadonlyMap<NodeId, V>, node: NodeId, value: V | undefined): ReadonlyMap<NodeId, V> {

@@ -77,6 +77,12 @@ describe('the state of the cluster', () => {
     expect(state.processes.get(a)?.start).toBeUndefined();
   });
 
+  it('lists the processes in the order of their last start or stop', () => {
+    const orderAfter = (...steps: readonly Step[]) => [...fold(...busy, ...steps).processes.keys()];
+    expect(orderAfter([a, 'node.stopped'])).toEqual([b, a]);
+    expect(orderAfter([a, 'node.stopped'], [b, 'node.started', { incarnation: 2 }])).toEqual([a, b]);
+  });
+
   it('keeps what a process was doing when it went down, and the time of that', () => {
     expect(fold(...busy, presumedDead, [b, 'node.stopped', { trueUs: 8 }]).processes.get(b)).toMatchObject({
       sinceUs: 8,
