@@ -136,9 +136,10 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
 
   return {
     'node.started': handleExit,
-    'node.stopped': (event, node, at) => {
-      const entered = cluster.inside.get(node);
-      if (entered !== undefined) abandoned.set(node, entered);
+    compareState: (event, node, at) => {
+      const ended = cluster.next.inside.has(node) ? undefined : cluster.inside.get(node);
+      if (ended === undefined || event.kind === 'mutex.exited') return;
+      abandoned.set(node, ended);
       handleExit(event, node, at);
     },
     'mutex.unwritten': (event, node, at) => {
