@@ -26,11 +26,16 @@ export function detectorInvariant(observer: Observer, { every, missed }: Detecto
   const { cluster, faults, calm, brokenAssumptions } = observer;
   const findings = observer.createFindings('detector.suspicions', detectorAssumptions);
   const limit = 2 * (Math.max(maxSilentIntervals, missed + 1) * every + faults.maxDelay);
+  let falseSuspicionAt = 0;
   /** When an opinion last became wrong: by a start, a stop or a false suspicion. */
-  let changedAt = 0;
+  function lastWrongAt(): number {
+    const { start, stop } = [...cluster.state.processes.values()].at(-1) ?? {};
+    return Math.max((stop ?? start)?.trueUs ?? 0, falseSuspicionAt);
+  }
   /** Outside the simulator some faults are unknown, so any change, such as a lost message, may be a sign of one. */
   const isDue = (at: TrueTime): boolean =>
-    at - Math.max(faults.isComplete ? changedAt : calm.lastChangeAt, calm.waitsEnd + (faults.waits?.toConnect ?? 0)) >
+    at -
+      Math.max(faults.isComplete ? lastWrongAt() : calm.lastChangeAt, calm.waitsEnd + (faults.waits?.toConnect ?? 0)) >
     limit;
 
   function findWrongOpinions(): readonly WrongOpinion[] {
@@ -76,19 +81,15 @@ export function detectorInvariant(observer: Observer, { every, missed }: Detecto
   function check({ trueUs }: HistoryEvent): void {
     for (const violation of findViolations((trueUs - 1) as TrueTime)) findings.record(violation);
   }
-  function handleChange(event: HistoryEvent): void {
-    check(event);
-    changedAt = event.trueUs;
-  }
 
   return {
     on: {
-      'node.started': handleChange,
-      'node.stopped': handleChange,
+      compareState: (event) => cluster.next.up !== cluster.up && check(event),
       'heartbeat.trusted': check,
-      'heartbeat.suspected': (event, node) => {
-        if (!cluster.up.has(event.peer)) return check(event);
-        handleChange(event);
+      'heartbeat.suspected': (event, node, at) => {
+        check(event);
+        if (!cluster.up.has(event.peer)) return;
+        falseSuspicionAt = at;
         if (!faults.isComplete || faults.findSuspicionCause(event) !== undefined) return;
         const description = clause`${cluster.name(node)} suspected ${cluster.name(event.peer)}, although nothing held up its heartbeats`;
         findings.recordEvent(event, 'wrong-value', description, { assumptions: [] });
