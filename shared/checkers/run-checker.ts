@@ -73,6 +73,8 @@ export class RunChecker {
     this.mutex =
       mutex === undefined ? undefined : new MutexChecker(mutex ?? undefined, detector.every, dispatcher, lockDefaults);
     this.observers = [this.clocks, this.elections, this.mutex].flatMap((checker) => checker?.observer ?? []);
+    // A console's history ends where it was saved, and its run goes on.
+    for (const observer of this.observers) observer.isWatched = isFromConsole === true;
     this.silences = isFromConsole
       ? new Silences(this.cluster, this.observers, (node) => this.clocks?.bound.forget(node))
       : undefined;
