@@ -45,8 +45,6 @@ export const combineCheckers = (checkers: readonly InvariantChecker[]): Invarian
   verdicts: (at) => checkers.flatMap((checker) => checker.verdicts(at)),
 });
 
-export type HistoryListener = (event: HistoryEvent) => void;
-
 /**
  * Selects the handlers for one kind of event, in the order in which they are called. `messageKind` is given for sends
  * and receipts only.
@@ -105,10 +103,4 @@ export class RouteCache {
     cache.set(messageKind ?? kind, handlers);
     return handlers;
   }
-}
-
-/** Returns a listener that passes each event to the handlers in order. */
-export function dispatchTo(handlers: readonly EventHandlers[]): HistoryListener {
-  const cache = new RouteCache(routeTo(handlers));
-  return (event) => callAll(cache.handlersOf(event, event.kind), event, event.node, event.trueUs);
 }

@@ -1,6 +1,5 @@
 /** Runs a whole experiment as one batch, as `simulate` does on one thread. */
 
-import type { HistoryListener } from '../../../shared/checkers/invariant-checker.ts';
 import { wholeBatchOf } from '../../../shared/simulation/simulator/batches.ts';
 import {
   type ClockExperiment,
@@ -22,6 +21,7 @@ import {
   runMutexBatch,
 } from '../../../shared/simulation/simulator/measure-mutex.ts';
 import { runToEnd } from '../../../shared/simulation/simulator/slices.ts';
+import type { HistoryListener } from '../unit/dispatch.ts';
 
 export const measureClocks = (experiment: ClockExperiment): MeasuredClocks =>
   combineClockBatches(experiment, [runToEnd(runClockBatch(experiment, wholeBatchOf(experiment)))]);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { dispatchTo } from '../../../shared/checkers/invariant-checker.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { dispatchTo } from '../../helpers/unit/dispatch.ts';
 
 it('`readsMessage` selects the sends and receipts of its own handlers, and hides nothing else', () => {
   const calls: string[] = [];

@@ -5,11 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import { Dispatcher } from '../../../../shared/checkers/dispatcher.ts';
 import { ringInvariants } from '../../../../shared/checkers/election/rings.ts';
-import { dispatchTo } from '../../../../shared/checkers/invariant-checker.ts';
 import { Observer } from '../../../../shared/checkers/observer.ts';
 import { incarnation, nodeId, type Term } from '../../../../shared/core/protocol.ts';
 import { none, type TrueTime } from '../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
+import { dispatchTo } from '../../../helpers/unit/dispatch.ts';
 
 const term = (number: number, node: number): Term => ({ number, node: nodeId(node), incarnation: incarnation(1) });
 
