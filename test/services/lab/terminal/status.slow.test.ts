@@ -27,7 +27,7 @@ it('fits in 24 lines of 80 columns, and names every node and every violated inva
   });
   expect(texts[4]).toMatch(/All \d+ invariants hold/);
   expect(texts[11]).toMatch(
-    /6 s ago: partition kmc,mit,tapmi\/sols,master\n.*s ago: tapmi won .*Does not hold now .*election.one-leader.*\d+ other invariants hold/s,
+    /6 s ago: partition kmc,mit,tapmi\/sols,master\n.*s ago: [^:]* started an election: tapmi\s+won\s.*Does not hold now .*election.one-leader.*\d+ other invariants hold/s,
   );
   expect(texts[17]).toMatch(
     /kmc is still [\d.]+ ms from the\s+clock\s+of\s+tapmi\.\s+The\s+correction\s+will\s+take\s+another\s+[\d.]+\s+s/,
