@@ -252,8 +252,8 @@ test('a reloaded page shows the same past as one that watched, also after a rest
   await owner.expectAgreement();
   const afterRestart = await compare(split);
   expect(afterRestart.twoLeadersS).toBeGreaterThan(2);
-  // The new console knows nothing of master's first process.
-  expect(afterRestart.incidents.join()).not.toContain('master crashed');
+  // Only the stored run tells of master's first process.
+  expect(afterRestart.incidents.join()).toContain('master crashed');
   await owner.press('heal');
   await follow('master,master,master,master,master');
   await eventually('all are in step', DEADLINE, observed.latest, (state) => inStep(state));
