@@ -8,7 +8,7 @@ import type { RunSummary } from '../../../shared/monitor/frames/stored-runs.ts';
 import { type Head, parseHead, parseRunFile, type RunFile } from './format.ts';
 
 /** The present run is one of them. */
-export const maxRuns = 5;
+const maxRuns = 5;
 
 const namePattern = /^(\d{8}T\d{9}Z-[0-9a-f]{8})\.jsonl(\.new)?$/;
 
