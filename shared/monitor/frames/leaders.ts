@@ -62,6 +62,8 @@ export interface Alert {
   /** Says what is true, and when that becomes a violation. */
   readonly text: string;
   readonly tone: Severity;
+  /** It names nodes that do not run, and so says more than the title of a violation. */
+  readonly isAboutAbsence?: true;
 }
 
 type Checked = Members & Pick<StateView, 'verdicts' | 'setup'>;
@@ -70,7 +72,7 @@ function findNoMember({ nodes }: Checked): readonly Alert[] {
   const members = nodes.filter(({ role }) => role === 'member');
   if (members.length === 0 || members.some(({ up }) => up)) return [];
   const tone = members.every(({ state }) => state === 'starting') ? 'plain' : 'warn';
-  return [{ part: 'all', text: `${noMemberTitle}.`, tone }];
+  return [{ part: 'all', text: `${noMemberTitle}.`, tone, isAboutAbsence: true }];
 }
 
 function findHolders(state: Members): readonly Alert[] {
@@ -100,7 +102,7 @@ function findSilentLeader(
   const old = nodes.find(({ name, state }) => isSilent(state) && claimants.includes(name));
   if (old === undefined || leader === undefined) return [];
   const text = `There are two leaders: ${leader} was elected, and ${old.name} cannot learn that while it is ${old.state}.`;
-  return [{ part: 'election', rule, text, tone: 'bad' }];
+  return [{ part: 'election', rule, text, tone: 'bad', isAboutAbsence: true }];
 }
 
 /** The more serious come first. */

@@ -5,6 +5,7 @@ import { Recording } from '../../../services/web/data/simulation/worker/recordin
 import { verdictLineOf } from '../../../services/web/views/overview/summary-lines.ts';
 import { describeFaults } from '../../../services/web/views/part-view/part-status.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
+import { findAlerts } from '../../../shared/monitor/frames/leaders.ts';
 import { describeLastElection } from '../../../shared/monitor/sentences/election-result.ts';
 import { inTimeOrder, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
 import { readHistory } from '../../../shared/simulation/formats/history-reader.ts';
@@ -57,7 +58,9 @@ function compareViews({ snapshot: { state }, nodes }, store, context) {
   const { text } = verdictLineOf(shown);
   // The page has one line, which names two leaders or holders before any lesser violation.
   const [rivals] = /^[^.]* at the same time\. That [^.]*\./.exec(text) ?? [];
-  if (rivals) expect(status, context).toContain(rivals);
+  const absence = findAlerts(shown).find((alert) => alert.isAboutAbsence && text.startsWith(alert.text));
+  if (absence) expect(status, context).toContain(absence.rule ?? absence.text);
+  else if (rivals) expect(status, context).toContain(rivals);
   else expect(/^(Expected|Possibly|A bug)/.test(text), context).toBe(status.includes('Does not hold'));
 
   const { last, next } = state.elections;

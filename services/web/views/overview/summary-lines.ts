@@ -29,9 +29,8 @@ function presentLineOf(state: StateView, problems: readonly Problem[]): StatusLi
   const now = problems.filter(({ when }) => when === 'now');
   const tone = worstOf(now.map(({ severity }) => severity));
   const [alert] = findAlerts(state);
-  const isWorse = ({ severity, verdict, of }: Problem): boolean =>
-    verdict === 'bug' || (severity === 'bad' && of.rule !== alert?.rule && alert?.part !== 'all');
-  if (alert !== undefined && !now.some(isWorse)) return alert;
+  const hasBug = now.some(({ verdict }) => verdict === 'bug');
+  if (alert !== undefined && (tone !== 'bad' || (alert.isAboutAbsence && !hasBug))) return alert;
   return now.length === 0 ? undefined : { text: describeOngoing(now, state), tone };
 }
 

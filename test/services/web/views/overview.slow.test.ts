@@ -306,7 +306,7 @@ describe('the leader', () => {
     expect(sidesOf(state).map((side) => side.map(({ name }) => name).join())).toEqual(['kmc,mit,tapmi', 'sols,master']);
     expect(verdictLineOf(state)).toMatchObject({
       tone: 'bad',
-      text: expect.stringContaining('hold the lock at the same time'),
+      text: expect.stringContaining('two nodes in the critical section'),
     });
   });
 });
