@@ -47,7 +47,9 @@ it('gives the results that the table of the lab sheet states', async () => {
   expect(rows).toHaveLength(9);
   for (const [, command, stated] of rows) {
     const { result } = JSON.parse((await lockstep(...argumentsOf(command), '--json')).out);
-    const figures = [result.endsAt, result.winner, result.order, result.total].flat().filter(Boolean).map(String);
+    // Only the text has the number of messages that were sent.
+    const sent = result.winner && /= (\d+) are sent/.exec((await lockstep(...argumentsOf(command))).out)[1];
+    const figures = [result.endsAt, result.winner, result.order, sent, result.total].flat().filter(Boolean).map(String);
     expect(stated.match(/\d[\d:]*/g) ?? [], command).toEqual(figures);
   }
 });
