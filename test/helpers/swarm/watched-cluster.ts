@@ -102,7 +102,7 @@ export class WatchedCluster {
     // The console sends the active link faults to a node that starts.
     if (this.partition !== undefined) process.host.recordLinkFault(this.partition);
     const { name, role } = box.node;
-    const processUs = this.sim.now() - 1;
+    const processUs = Math.max(0, this.sim.now() - 1);
     const watchers = new Watchers({
       hello: () => ({
         version: 'test',
