@@ -208,13 +208,14 @@ const stateKinds: readonly Change['kind'][] = ['crashed', 'stopped', 'restarted'
 
 const nodesOf = (events: readonly ConsoleEvent[]): readonly number[] => [...new Set(events.map(({ node }) => node))];
 
-/** A node's last report can be before the command that ended or paused it. */
-const withEvents = (change: Change, events: readonly ConsoleEvent[]): Change => ({
-  ...change,
-  fromUs: Math.max(
-    Math.min(...events.map(({ trueUs }) => trueUs)),
-    ...(change.commands ?? []).slice(0, 1).flatMap((command) => (command.isDone ? [] : givenUsOf(command))),
-  ),
-  nodes: nodesOf(events),
-  events,
-});
+/**
+ * A node's last report can be before the command that ended it. A silence begins with its command, because a clock's
+ * segment can end in it.
+ */
+function withEvents(change: Change, events: readonly ConsoleEvent[]): Change {
+  const [command] = change.commands ?? [];
+  const firstUs = Math.min(...events.map(({ trueUs }) => trueUs));
+  const givenUs = command === undefined || command.isDone ? firstUs : givenUsOf(command);
+  const isSilence = change.kind === 'paused' || change.kind === 'unreachable';
+  return { ...change, fromUs: isSilence ? givenUs : Math.max(firstUs, givenUs), nodes: nodesOf(events), events };
+}

@@ -53,7 +53,7 @@ const enduranceTests = (names: RegExp): readonly string[] =>
 const assignments = enduranceTests(/^(?:assignment-.*|skeletons|messy-class)$/);
 const releases = enduranceTests(/^released-/);
 const simulations = enduranceTests(
-  /^(?:coarse-timers|failure-files|lessons|new-algorithm|scenario-writer|sheet-programs|statements|thousand)$/,
+  /^(?:coarse-timers|failure-files|lessons|new-algorithm|record|scenario-writer|sheet-programs|statements|thousand)$/,
 );
 const commandLine = enduranceTests(
   /^(?:bundle|check|docker|doubt|hints|long-commands|long-runs|output-options|own-exercise)$/,

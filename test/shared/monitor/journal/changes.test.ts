@@ -243,7 +243,7 @@ it('gives a command that is reported when it is done the time of its effect', ()
 });
 
 it('says that a stalled node was stalled, although the console only finds it unreachable', () => {
-  const lines = [given(5, 3, 'stall', 1, { lasts: 4e6 }), [5, 3, 'node.silent', { state: 'unreachable' }]];
+  const lines = [given(5, 3, 'stall', 1, { lasts: 4e6 }), [5.05, 3, 'node.silent', { state: 'unreachable' }]];
   expect(sentencesOf([...lines, [9, 3, 'node.heard'], result(9, 3, 1)])).toEqual(['5 c was stalled', '9 c resumed']);
 });
 
