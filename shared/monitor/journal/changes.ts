@@ -2,6 +2,7 @@
 
 import { isSilent } from '../../core/node-state.ts';
 import type { NodeId } from '../../core/protocol.ts';
+import type { TrueTime } from '../../core/time.ts';
 import { stateOf } from '../../runtime/cluster-state.ts';
 import { type EventOf, type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
 import { type CommandNote, type ConsoleEvent, type ConsoleEventOf, toRecord } from '../frames/records.ts';
@@ -116,7 +117,7 @@ export class ChangeCutter implements Cutter {
     } else if (before.incarnation !== incarnation) this.record('restarted', event);
     else {
       if (before.state === 'down') this.#withdrawCrash(node);
-      this.record('resumed', event);
+      this.record('resumed', this.#dateReturn(event));
     }
   }
 
@@ -134,6 +135,14 @@ export class ChangeCutter implements Cutter {
 
   #lastChangeOf(node: number): Change | undefined {
     return this.#past.journal.changes.findLast(({ kind, nodes }) => stateKinds.includes(kind) && nodes.includes(node));
+  }
+
+  /** A pause with a duration has ended at its planned time, if this is the node's first report since. */
+  #dateReturn(event: HistoryEvent): HistoryEvent {
+    const command = this.#lastChangeOf(event.node)?.commands?.[0];
+    if (command?.lasts === undefined) return event;
+    const endUs = (givenUsOf(command) + command.lasts) as TrueTime;
+    return endUs <= event.trueUs && event.trueUs - endUs <= reportUs ? { ...event, trueUs: endUs } : event;
   }
 
   /** The console learns of some commands only when they are done, and may have seen their effect by then. */
@@ -209,13 +218,13 @@ const stateKinds: readonly Change['kind'][] = ['crashed', 'stopped', 'restarted'
 const nodesOf = (events: readonly ConsoleEvent[]): readonly number[] => [...new Set(events.map(({ node }) => node))];
 
 /**
- * A node's last report can be before the command that ended it. A silence begins with its command, because a clock's
- * segment can end in it.
+ * A node's last report can be before the command that ended it. A silence begins and ends with its command, because
+ * the console sees both only with a report.
  */
 function withEvents(change: Change, events: readonly ConsoleEvent[]): Change {
   const [command] = change.commands ?? [];
   const firstUs = Math.min(...events.map(({ trueUs }) => trueUs));
   const givenUs = command === undefined || command.isDone ? firstUs : givenUsOf(command);
-  const isSilence = change.kind === 'paused' || change.kind === 'unreachable';
+  const isSilence = ['paused', 'unreachable', 'resumed'].includes(change.kind);
   return { ...change, fromUs: isSilence ? givenUs : Math.max(firstUs, givenUs), nodes: nodesOf(events), events };
 }

@@ -143,6 +143,12 @@ export class ElectionCutter {
         partition && isCutOff(partition.cuts, reason.peer, node) && (partition.healedUs ?? atUs) >= noticedUs;
       return isCut ? partition.cause : null;
     }
+    if (reason.kind === 'leader-restarted') {
+      const trusted = this.#past.eventsSince(atUs).find((one) => one.kind === 'heartbeat.trusted' && one.node === node);
+      return trusted?.kind === 'heartbeat.trusted' && trusted.trueUs === atUs
+        ? findChange(['restarted'], trusted.peer)
+        : null;
+    }
     const hasReturned = absences.some((one) => one.node === node && one.toUs !== null && one.toUs <= atUs);
     if (hasReturned) return returnReasons.includes(reason.kind) ? findChange(returnKinds, node) : null;
     const healedUs = partition?.healedUs ?? Number.NEGATIVE_INFINITY;

@@ -42,7 +42,8 @@ export class SwitchCutter implements Cutter {
     if (this.#setups.size === 0) this.#firstSetup = past.setup;
     const before = this.#setups.get(node) ?? this.#firstSetup;
     const isSame = (other: SetupView | null): boolean => other?.number === number && isSameChoice(other, setup);
-    const isKnown = isSame(past.setup) || isSame(before) || [...this.#setups.values()].some(isSame);
+    const listed = past.journal.episodes.flatMap((episode) => (episode.kind === 'switch' ? episode.setup : []));
+    const isKnown = [past.setup, before, ...this.#setups.values(), ...listed].some(isSame);
     this.#setups.set(node, setup);
     if (number >= (past.setup?.number ?? 0)) past.setup = setup;
     if (isKnown || number <= (before?.number ?? 0)) return;

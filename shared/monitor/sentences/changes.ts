@@ -79,6 +79,7 @@ function describeCommands({ commands = [], nodes }: Change, nameOf: NameOf): str
 
 function describeCommand({ verb, args, lasts }: CommandNote): string {
   const [node, factor] = args;
+  if (verb === 'switch') return `The command “switch ${args.join(' ')}” was given, but no node switched`;
   if (verb !== 'slow') return `The command “${[verb, ...args].join(' ')}” was given`;
   return factor === '1'
     ? `${node} was set to its normal speed`
@@ -88,6 +89,7 @@ function describeCommand({ verb, args, lasts }: CommandNote): string {
 /** What the nodes' events do not show of a change of their state. */
 function describeDetail({ kind, nodes, fromUs, events, commands = [] }: Change): string {
   if (kind === 'stalled') return forSpan(Math.min(...events.map(({ trueUs }) => trueUs)) - fromUs);
+  if (commands[0]?.verb === 'stall') return forSpan(commands[0].lasts);
   return commands[0]?.verb === 'wipe' ? ` and lost ${nodes.length === 1 ? 'its' : 'their'} stored state` : '';
 }
 
@@ -103,7 +105,7 @@ export function describeChangeInFull(change: Change, nameOf: NameOf): string {
       return describeCuts(cuts, nameOf);
     case 'link-fault': {
       const first = links[0] as ConsoleEventOf<'link.shaped'>;
-      return `The links ${describeLinks(cuts, nameOf)} got the ${faultOf(first)}${forSpan(first.lasts)}`;
+      return `${describeTarget(change, nameOf) ?? `The links ${describeLinks(cuts, nameOf)}`} got the ${faultOf(first)}${forSpan(first.lasts)}`;
     }
     case 'healed':
       return `${formatAll([...new Set(linkEventsIn(ended).map(faultOf))].map((name, i) => `${i === 0 ? 'The' : 'the'} ${name}`))} ended`;
@@ -118,6 +120,13 @@ export function describeChangeInFull(change: Change, nameOf: NameOf): string {
       return [sentence, ...describeRejoins(rejoins, nameOf)].join('. ');
     }
   }
+}
+
+/** The links of a command for one node, or for `all`. */
+function describeTarget({ commands = [], nodes }: Change, nameOf: NameOf): string | undefined {
+  const target = commands[0]?.args[0];
+  if (target === 'all') return 'All links';
+  return nodes.some((id) => nameOf(id) === target) ? `The links to and from ${target}` : undefined;
 }
 
 /** `from kmc and mit to master, and from master to all nodes` */

@@ -11,6 +11,8 @@ export interface ElectionResult<Node = number> {
   readonly winners: readonly Node[];
   /** The winners' terms. A heading leaves them out. */
   readonly terms: readonly (number | string)[];
+  /** The other members that won during this election, and no longer lead. */
+  readonly earlier?: readonly Node[];
   /** The time until the last node accepted a winner, if it is told. */
   readonly durationUs: number | null;
   readonly sent: number;
@@ -27,13 +29,14 @@ const maxNamedInitiators = 3;
 
 /** `sols won term 2 in 120 ms; 20 messages sent, 15 delivered` */
 export function describeResult<Node>(
-  { winners, terms, durationUs, sent, delivered, isPartial, rivals, isPartitioned }: ElectionResult<Node>,
+  { winners, terms, earlier = [], durationUs, sent, delivered, isPartial, rivals, isPartitioned }: ElectionResult<Node>,
   nameOf: (node: Node) => string,
   formatSpan: (us: number) => string,
 ): string {
   const term = terms.length === 0 ? '' : ` ${terms.length === 1 ? 'term' : 'terms'} ${formatAll(terms)}`;
   const time = isPartial || !durationUs ? '' : ` in ${formatSpan(durationUs)}`;
   const clauses = [winners.length === 0 ? 'no node won' : `${formatAll(winners.map(nameOf))} won${term}${time}`];
+  if (earlier.length > 0) clauses.push(`${formatAll(earlier.map(nameOf))} had won before that`);
   const messages = `${formatCount(sent)} ${sent === 1 ? 'message' : 'messages'}`;
   if (isPartial) clauses.push('only partly recorded');
   else if (delivered === sent) clauses.push(`${messages} delivered`);

@@ -130,7 +130,9 @@ const legend =
   'In the diagrams of messages below, time runs from left to right, not to scale. A dashed arrow is a message that was not delivered. A pale bar is a wait for the lock. A dark bar is a leader, or under “Lock” a holder.';
 
 function writeEpisode(episode: Episode, number: number, run: ReportedRun, note: string): readonly string[] {
-  const { fromUs, cause, isOver } = episode;
+  const { fromUs, cause } = episode;
+  // A convergence goes on recording for some rounds after the clocks agree.
+  const isOver = episode.isOver || (episode.kind === 'convergence' && episode.togetherUs !== null);
   const sentences = [
     `${describeTime(run, fromUs)}.`,
     ...(cause === null || episode.kind === 'switch' ? [] : [`Cause: ${describeChange(cause, run.cast.nameOf)}.`]),

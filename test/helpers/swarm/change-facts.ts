@@ -2,9 +2,6 @@
 import { expect } from 'vitest';
 import { microsecondsOf, trueStateAt } from './journal-run.ts';
 
-/** A console notices a pause, and its end, with its next snapshot. */
-const snapshotUs = 110_000;
-
 const commandsOf = ({ edits, endUs }) =>
   edits
     .map((line) => line.split(' '))
@@ -48,7 +45,7 @@ const checks = {
   resumed: (run, e, fromUs) => enters(run, e.node, 'running', fromUs),
 };
 const enters = ({ states }, node, state, atUs) =>
-  states.some((one) => one.node === node && one.state === state && Math.abs(one.atUs - atUs) <= snapshotUs);
+  states.some((one) => one.node === node && one.state === state && one.atUs === atUs);
 const notedKinds = ['paused', 'unreachable', 'resumed'];
 
 function expectTrueChange(run, change) {
@@ -113,9 +110,7 @@ export function expectTrueChanges(run) {
   );
   // A paused leader makes a switch when it runs again.
   for (const { command, fromUs } of listed.filter((one) => one.command.verb !== 'switch'))
-    expect(fromUs - command.trueUs - command.afterUs, `${command.verb} in ${run.context}`).toBeLessThanOrEqual(
-      command.verb === 'resume' ? snapshotUs : 0,
-    );
+    expect(fromUs - command.trueUs - command.afterUs, `${command.verb} in ${run.context}`).toBe(0);
 }
 
 /** The members that run at `atUs`, and that lead by their own last event. */

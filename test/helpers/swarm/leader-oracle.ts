@@ -214,7 +214,11 @@ function electionChecks(run, election, drawn = [], shown = []) {
       !fact.isPartial &&
       fact.rivals.every((id) => isRival(id, fact.isPartitioned)) &&
       (!fact.isPartitioned || trueCuts.length > 0) &&
-      // No leader is left out.
+      // No winner and no leader is left out.
+      fact.earlier.every((id) => results.some(({ node, leader }) => node === id && leader === id)) &&
+      results.every(
+        ({ node, leader }) => node !== leader || [fact.winners, fact.rivals, fact.earlier].flat().includes(node),
+      ) &&
       (!election.isOver ||
         fact.winners.length === 0 ||
         trueLeadersAt(run, decidedUs).every((id) => [...fact.winners, ...fact.rivals].includes(id))),

@@ -15,7 +15,21 @@ function resultOf(election: Election): Fact & { readonly kind: 'election-result'
   const isPartitioned =
     partition !== null &&
     rivals.every((rival) => isCutOff(partition.cuts, rival, Number(winners[0] ?? starts[0]?.node)));
-  return { kind: 'election-result', winners, terms, durationUs, sent, delivered, isPartial, rivals, isPartitioned };
+  const earlier = [...new Set(election.wins.map(({ node }) => node))].filter(
+    (node) => !winners.includes(node) && !rivals.includes(node),
+  );
+  return {
+    kind: 'election-result',
+    winners,
+    terms,
+    earlier,
+    durationUs,
+    sent,
+    delivered,
+    isPartial,
+    rivals,
+    isPartitioned,
+  };
 }
 
 /** The result for a heading. A duration leaves out the wait before the start, so it is not told beside a longer wait. */

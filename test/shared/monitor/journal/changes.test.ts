@@ -188,6 +188,12 @@ it('tells each switch once, with the old and the new algorithm', () => {
   ]);
 });
 
+it('does not tell a switch again when a node catches up on several', () => {
+  const [ring, timed] = [{ election: 'ring' }, { election: 'timed' }];
+  const lines = [switched(5, 3, 1, ring), switched(6, 3, 2, timed), switched(9, 1, 1, ring), switched(9, 1, 2, timed)];
+  expect(changesOf([...start, ...lines]).slice(1)).toEqual(['5 switched 3', '6 switched 3']);
+});
+
 it('has the switches of both sides of a partition, which have one number', () => {
   const [ring, cristian] = [{ election: 'ring' }, { clock: 'cristian' }];
   expect(sentencesOf([switched(5, 3, 1, ring), switched(6, 2, 1, cristian), switched(9, 2, 1, ring)])).toEqual([
@@ -244,7 +250,10 @@ it('gives a command that is reported when it is done the time of its effect', ()
 
 it('says that a stalled node was stalled, although the console only finds it unreachable', () => {
   const lines = [given(5, 3, 'stall', 1, { lasts: 4e6 }), [5.05, 3, 'node.silent', { state: 'unreachable' }]];
-  expect(sentencesOf([...lines, [9, 3, 'node.heard'], result(9, 3, 1)])).toEqual(['5 c was stalled', '9 c resumed']);
+  expect(sentencesOf([...lines, [9.06, 3, 'node.heard'], result(9.06, 3, 1)])).toEqual([
+    '5 c was stalled for 4 s',
+    '9 c resumed',
+  ]);
 });
 
 it('has a pause of the whole cluster and its console, which only the nodes can report', () => {
