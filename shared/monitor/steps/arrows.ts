@@ -71,8 +71,13 @@ export function failuresOf(arrows: readonly Arrow[]): readonly Fact[] {
 
 /** The marks of a group must be `StepMark`s. `cause` is a group of marks that leads to these messages in one step. */
 export function factsOf({ kind, label: name, arrows, marks }: Step, cause?: Step): readonly Fact[] {
+  // Different steps can have one label.
   if (kind !== 'send')
-    return [{ kind: 'node-step', nodes: marks.map(({ node }) => node), step: (marks[0] as StepMark).does }];
+    return [...Map.groupBy(marks as readonly StepMark[], ({ does }) => does.kind).values()].map((same) => ({
+      kind: 'node-step',
+      nodes: same.map(({ node }) => node),
+      step: (same[0] as StepMark).does,
+    }));
   const sends = { kind: 'sends', name, links: arrows.map(({ from, to }) => ({ from, to })) } as const;
   const failures = failuresOf(arrows);
   if (cause === undefined) return [sends, ...failures];

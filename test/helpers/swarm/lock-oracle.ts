@@ -79,7 +79,8 @@ export function createLockOracle(run) {
     if (why === 'restart') return eventsOf('node.started', from).slice(1).some(hasHappened);
     if (why === 'suspicion')
       return eventsOf('heartbeat.suspected', node).some((e) => e.peer === from && hasHappened(e));
-    const grant = sentBy(node, 'GRANT').findLast(({ to, sentUs }) => to === from && sentUs < atUs);
+    const isBefore = ({ sentUs, lamport }) => sentUs < atUs || (sentUs === atUs && lamport <= event.lamport);
+    const grant = sentBy(node, 'GRANT').findLast((one) => one.to === from && isBefore(one));
     return grantedUs === null || grantedUs === grant?.sentUs;
   }
 
