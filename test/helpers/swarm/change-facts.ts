@@ -93,7 +93,7 @@ export function expectTrueChanges(run) {
   const switchesIn = (events) =>
     events
       .filter(({ kind }) => kind === 'node.switched')
-      .map((e) => [e.number, e.election, e.mode, e.clock, e.discipline, e.mutex].join());
+      .map((e) => [e.number, e.election, e.mode, e.clock, e.discipline, e.mutex, e.period, e.sync].join());
   expect(switchesIn(told), run.context).toEqual([...new Set(switchesIn(run.history))]);
 
   const listed = changes.flatMap(({ commands = [], fromUs }) => commands.map((command) => ({ command, fromUs })));

@@ -347,12 +347,13 @@ export function expectTrueConvergence(run, convergence) {
   const where = `the ${convergence.origin} at ${fromUs} in ${run.context}`;
   const spreadAt = (atUs) => spreadOf([...errorsAt(run, atUs).values()]);
   const firstUs = samples[0].atUs;
-  // A node that stalls counts as running until the console notices it.
+  // A node that stalls has no sample after its last report, and counts as running until the console notices it.
+  const isReported = (id, atUs) => errorsAt(run, atUs).has(id) && trueStateAt(run, id, atUs + 100_000) !== 'paused';
   for (const { atUs, errorsUs } of samples)
     for (const [i, { id }] of cast.nodes.entries())
       if (errorsUs[i] !== null)
         expect(Math.abs(errorsUs[i] - errorAt(lineAt(run, id, atUs), atUs)), where).toBeLessThanOrEqual(1);
-      else expect(errorsAt(run, atUs).has(id), `${id} at ${atUs} of ${where}`).toBe(false);
+      else expect(isReported(id, atUs), `${id} at ${atUs} of ${where}`).toBe(false);
 
   // After a switch to a shorter period, the limit of the longer one may still apply.
   const limitTimesUs = [fromUs, togetherUs ?? samples.at(-1).atUs];

@@ -305,13 +305,16 @@ export function expectTrueTelling(whole, episode) {
   const figures = teller.figures(episode, run.cast, 700);
   const headline = teller.headline(episode, run.cast);
   const diagram = figures[0]?.picture ?? {};
-  const shown = expectRecordedArrows(run, diagram);
+  // An election is not followed beyond a switch to another algorithm.
+  const isCut = (e) => e.kind === 'node.switched' && e.trueUs > episode.fromUs && e.election !== episode.algorithm;
+  const knownUs = episode.kind === 'election' ? run.history.find(isCut)?.trueUs : undefined;
+  const shown = expectRecordedArrows(run, diagram, knownUs);
   const facts = [headlines[episode.kind](episode)];
   expectTrueFacts(facts, checksByKind[episode.kind](run, episode), context);
   expect(headline, context).toBe(describeFact(facts[0], run.cast.nameOf));
   for (const step of [...figures, ...teller.story(episode, run.cast, 1_200).steps]) {
     const { picture } = step;
-    const drawn = expectRecordedArrows(run, picture);
+    const drawn = expectRecordedArrows(run, picture, knownUs);
     const inOrder = drawn.toSorted((a, b) => a.sentUs - b.sentUs);
     const group = picture.groups?.[picture.count - 1];
     const checks = {
