@@ -21,8 +21,8 @@ export {
   detectorTimeout,
   maxStartupWait,
 } from '../../algorithms/failure-detector/heartbeat.ts';
-export type { Choice, ClockAlgorithmName, SetupVersion } from './setup.ts';
-export { compareSetupVersions, settingsOf } from './setup.ts';
+export type { Choice, ClockAlgorithmName } from './setup.ts';
+export { settingsOf } from './setup.ts';
 export { abandonedMembers, awaitsLedger, isAbsent, isWaitingForMembers } from './startup-waits.ts';
 export { noLeaderToSwitch } from './switch-arguments.ts';
 export type { MemberState, Node, NodeConfig, Role, State } from './types.ts';

@@ -141,6 +141,10 @@ export function checkSummary(lines, { scenario, history }, pauses) {
         /^(.*) (?:still led(?: across the partition)?|led at the same time(?: for .+)?)$/,
         (names) => idsOf(names).every(hasLed),
       ],
+      [
+        /^(.*) had won before that$/,
+        (names) => idsOf(names).every((id) => later.some((e) => isWin(e) && e.node === id)),
+      ],
       [/^the network was partitioned$/, () => scenario.timeline.some(({ verb }) => verb === 'partition')],
       [
         /^The network was partitioned: (.*) (?:was|were) cut off from (.*)$/,
