@@ -73,7 +73,7 @@ export function failuresOf(arrows: readonly Arrow[]): readonly Fact[] {
 export function factsOf({ kind, label: name, arrows, marks }: Step, cause?: Step): readonly Fact[] {
   // Different steps can have one label.
   if (kind !== 'send')
-    return [...Map.groupBy(marks as readonly StepMark[], ({ does }) => does.kind).values()].map((same) => ({
+    return [...Map.groupBy(marks as StepMark[], ({ does }) => does.kind).values()].map((same) => ({
       kind: 'node-step',
       nodes: same.map(({ node }) => node),
       step: (same[0] as StepMark).does,

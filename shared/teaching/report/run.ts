@@ -2,7 +2,7 @@
 
 import { type WallClock, wallTimeAt } from '../../core/wall-clock.ts';
 import type { RuntimeName, SetupView } from '../../monitor/frames/live-frames.ts';
-import type { JournalPart } from '../../monitor/journal/episodes.ts';
+import type { Episode, JournalPart } from '../../monitor/journal/episodes.ts';
 import type { Gap, Journal } from '../../monitor/journal/journal.ts';
 import { formatTimeOfDay } from '../../monitor/sentences/format.ts';
 import { castOf } from '../../monitor/steps/cast.ts';
@@ -33,8 +33,13 @@ export interface ReportedRun extends ReportedCluster, JournalPart, Pick<Journal,
 
 /** Leaves out what begins after `untilUs`. */
 export function captureRun(journal: Journal, cluster: ReportedCluster, untilUs = Number.MAX_VALUE): ReportedRun {
-  const episodes = journal.episodes.filter(({ fromUs }) => fromUs <= untilUs);
   const changes = journal.changes.filter(({ fromUs }) => fromUs <= untilUs);
+  // An episode can begin before a command has reached all its nodes.
+  const withWholeCause = (episode: Episode): Episode => {
+    const cause = changes.find(({ id }) => id === episode.cause?.id);
+    return cause === undefined ? episode : { ...episode, cause };
+  };
+  const episodes = journal.episodes.filter(({ fromUs }) => fromUs <= untilUs).map(withWholeCause);
   const samples = journal.curve.samples.filter(({ atUs }) => atUs <= untilUs);
   const closeUps = journal.curve.closeUps?.filter(({ fromUs }) => fromUs <= untilUs) ?? [];
   const curve = { ...journal.curve, samples, closeUps };

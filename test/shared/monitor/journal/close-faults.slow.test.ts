@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { RunJournal } from '../../../../shared/monitor/journal/run-journal.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import { captureRun } from '../../../../shared/teaching/report/run.ts';
 import { readScenarioText } from '../../../helpers/swarm/chapter-scenario.ts';
 import { journalRun } from '../../../helpers/swarm/journal-run.ts';
 
@@ -72,4 +73,14 @@ it('has all who were told to request the lock, although the first holder is kill
   const { journal } = journalRun(['6s enter kmc', ...requests, '6050ms kill kmc'], { instead: { mutex: 'central' } });
   const [crowd] = episodesOf(journal, 'crowd');
   expect(crowd.own.map(({ node }) => node).toSorted()).toEqual([1, 2, 3, 4, 5]);
+});
+
+it('gives the episodes of one command the same cause in the report', () => {
+  const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
+  const { journal, cast, setup } = journalRun(names.map((name) => `8s kill ${name}`));
+  const crashes = episodesOf(captureRun(journal, { nodes: cast.nodes, setup }), 'crash');
+  expect(crashes.map(({ node, cause }) => [node, cause.nodes.length])).toEqual([
+    [4, 5],
+    [5, 5],
+  ]);
 });
