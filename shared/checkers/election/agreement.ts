@@ -151,7 +151,9 @@ export function agreement(
     // A run that goes on gives an election its time. A run that ends has none left.
     const isElecting = observer.isWatched && begins === 'auto' && at - unsettledAt < settle();
     if (isElecting && dissenting.length > 0 && lastAgreedAt !== undefined)
-      return agreed.verdicts(at, live.length, 'an election still has time to finish', []);
+      return agreed
+        .verdicts(at, live.length, 'an election still has time to finish', [])
+        .map((one) => ({ ...one, isCutShort: true }));
     const violations = findViolations(at, observer.isWatched);
     if (violations.length > 0) {
       const found = agreed.verdict(at, '', violations);
