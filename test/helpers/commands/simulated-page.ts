@@ -39,9 +39,12 @@ const { simulatorApi } = await import('../../../services/web/data/connection/api
 const { runProgress } = await import('../../../services/web/data/playback/run-progress.ts');
 
 const playheadUs = (): number => store.playback.at(performance.now());
-/** The events of the nodes, without the console's notes, which date a pause back to the node's last report. */
+/**
+ * The events of the nodes, without the console's notes, which date a pause back to the node's last report. `seq` counts
+ * the notes too, and the note of a command arrives before the nodes' next reports.
+ */
 const eventsUpTo = async (toUs: number) =>
-  (await simulatorApi.history(0, toUs)).events.filter(({ kind }) => !isNote(kind));
+  (await simulatorApi.history(0, toUs)).events.flatMap(({ seq, ...event }) => (isNote(event.kind) ? [] : event));
 
 /** Pauses playback at `atUs`, once the newest run has been computed that far. */
 export async function seek(atUs: number): Promise<void> {
