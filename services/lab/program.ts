@@ -10,7 +10,6 @@ import { matchName } from '../../shared/core/text/names.ts';
 import { tokenise } from '../../shared/runtime/faults/tokeniser.ts';
 import { commandNames } from '../../shared/simulation/scenario/command-names.ts';
 import { version } from '../common/package.ts';
-import { restoreSourcePositions } from '../common/stack-trace.ts';
 import { registerCommands } from './commands/index.ts';
 import { exitCodes, Failure, isSystemError, lackOf, reasonOf } from './failure.ts';
 import { formatMainHelp, helpTopics, subcommandTerm } from './help.ts';
@@ -86,6 +85,7 @@ export async function runLab(
       ? new Failure(formatSystemError(error), exitCodes.failed, lackOf(error))
       : error;
     if (!(failure instanceof Failure)) {
+      const { restoreSourcePositions } = await import('../common/stack-trace.ts');
       restoreSourcePositions(error);
       err(`this is a bug in Lockstep: ${error instanceof Error ? error.stack : String(error)}\n`);
       return exitCodes.failed;

@@ -1,7 +1,7 @@
 /** A student's run and notes survive a killed console, a closed tab, and a restart of the whole cluster. */
 import { once } from 'node:events';
 import { expect, onTestFailed, onTestFinished, test } from 'vitest';
-import { fetchJournal } from '../../services/lab/client/console-client.ts';
+import { fetchJournal } from '../../services/lab/client/journal-client.ts';
 import { openPage, startChromium } from '../helpers/browser/chromium.ts';
 import { saveFile, textOf } from '../helpers/browser/lab-record.ts';
 import { eventually, json, report, start } from '../helpers/e2e/cluster.ts';

@@ -4,7 +4,6 @@ import { parseJson } from '../../../shared/core/json.ts';
 import { describeOtherRelease } from '../../../shared/core/release.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { HistoryResponse, StateView } from '../../../shared/monitor/frames/live-frames.ts';
-import { type ClusterJournal, parseJournalLines, type RunSummary } from '../../../shared/monitor/frames/stored-runs.ts';
 import { finishWithinMs } from '../../../shared/runtime/faults/types.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { type HttpRequestOptions, type HttpResponse, sendRequest } from '../../common/net/request.ts';
@@ -94,17 +93,11 @@ async function fetchHistoryPage(
   ) as HistoryResponse<HistoryEvent>;
 }
 
-/** Without an `id`, the journal is that of the present run. */
-export async function fetchJournal(endpoint: ConsoleEndpoint, id?: string): Promise<ClusterJournal> {
-  const query = id === undefined ? '' : `?${new URLSearchParams({ run: id })}`;
-  return parseJournalLines(await fetchText(endpoint, `/api/journal${query}`, finishWithinMs));
-}
-
-/** Newest first. */
-export const fetchEarlierRuns = async (endpoint: ConsoleEndpoint): Promise<readonly RunSummary[]> =>
-  JSON.parse(await fetchText(endpoint, '/api/runs'));
-
-async function fetchText(endpoint: ConsoleEndpoint, path: string, timeoutMs = requestTimeoutMs()): Promise<string> {
+export async function fetchText(
+  endpoint: ConsoleEndpoint,
+  path: string,
+  timeoutMs = requestTimeoutMs(),
+): Promise<string> {
   const { status, body } = await requestConsole(endpoint, path, { headers: bearer(endpoint), timeoutMs });
   if (status !== 200) throw new Failure(`the console at ${endpoint.consoleUrl} answered with status ${status}`);
   return body;

@@ -2,6 +2,7 @@
  * Opens the cluster that a command's options select. A Kubernetes cluster is contacted only if the user names its
  * context.
  */
+import type { Command } from 'commander';
 import { usageFailure } from '../failure.ts';
 import { findCluster, type RunningCluster } from './find.ts';
 
@@ -12,6 +13,22 @@ export interface ClusterFlags {
   /** A context of kubectl. */
   readonly kubernetes?: string | undefined;
 }
+
+export interface LiveFlags extends ClusterFlags {
+  readonly json?: boolean | undefined;
+}
+
+/** Adds the options of `ClusterFlags`. */
+export const addClusterOptions = (command: Command): Command =>
+  command
+    .option(
+      '--project <name>',
+      'use this Compose project or Kubernetes namespace (default: the cluster started from this folder)',
+    )
+    .option('--kubernetes <context>', 'use the namespace lockstep in this context of kubectl');
+
+export const addLiveOptions = (command: Command): Command =>
+  addClusterOptions(command).option('--json', 'print one JSON object');
 
 export async function openCluster(
   { project, kubernetes }: ClusterFlags,

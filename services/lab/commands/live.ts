@@ -1,38 +1,20 @@
 /**
- * Shared code of the commands that act on a running cluster. It adds the options that select the cluster, and puts the
- * cluster's name into every result and error.
+ * Shared code of the commands that act on a running cluster. It puts the cluster's name into every result and error.
  */
-import type { Command } from 'commander';
 import { findNode, foldName, listChoices } from '../../../shared/core/text/names.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
 import { describeSplitBrain, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { type ConsoleEndpoint, sendCommand } from '../client/console-client.ts';
 import type { RunningCluster } from '../client/find.ts';
-import { type ClusterFlags, openCluster } from '../client/open.ts';
+import { type LiveFlags, openCluster } from '../client/open.ts';
 import { Failure, usageFailure } from '../failure.ts';
-
-export interface LiveFlags extends ClusterFlags {
-  readonly json?: boolean | undefined;
-}
 
 /** The result of a command: `fields` for `--json`, and `text` for the terminal. */
 export interface CommandOutput {
   readonly fields: object;
   readonly text: string;
 }
-
-/** Adds the options of `ClusterFlags`. */
-export const addClusterOptions = (command: Command): Command =>
-  command
-    .option(
-      '--project <name>',
-      'use this Compose project or Kubernetes namespace (default: the cluster started from this folder)',
-    )
-    .option('--kubernetes <context>', 'use the namespace lockstep in this context of kubectl');
-
-export const addLiveOptions = (command: Command): Command =>
-  addClusterOptions(command).option('--json', 'print one JSON object');
 
 /**
  * Finds the cluster, runs `action` on it and prints the result. `logProgress` prints a line while the action is still

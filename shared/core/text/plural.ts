@@ -17,3 +17,6 @@ export const formatPartWithVerb = (part: number, total: number, singular: string
 /** `A`, `A and B` or `A, B and C`. */
 export const formatAll = (items: readonly (string | number)[]): string =>
   items.length > 1 ? `${items.slice(0, -1).join(', ')} and ${items.at(-1)}` : items.join();
+
+/** `12,345` */
+export const formatCount = (n: number): string => `${n}`.replace(/(?<!\..*)\B(?=(?:\d{3})+(?!\d))/g, ',');

@@ -2,9 +2,8 @@
 
 import { termNumberOf } from '../../core/protocol.ts';
 import { describeDuration } from '../../core/text/duration.ts';
-import { formatAll } from '../../core/text/plural.ts';
+import { formatAll, formatCount } from '../../core/text/plural.ts';
 import type { ElectionView } from '../frames/live-frames.ts';
-import { formatCount } from './format.ts';
 
 /** The journal has the id of each node, and a state has its name. */
 export interface ElectionResult<Node = number> {

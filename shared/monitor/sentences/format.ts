@@ -2,6 +2,7 @@
 
 import { termNumberOf } from '../../core/protocol.ts';
 import { describeBound, describeDuration, describeSigned, roundDuration } from '../../core/text/duration.ts';
+import { formatCount } from '../../core/text/plural.ts';
 import type { LimitsView } from '../frames/live-frames.ts';
 
 const dash = '–';
@@ -28,8 +29,6 @@ export const formatPpm = (rate: number | null | undefined): string =>
   rate === null || rate === undefined ? dash : `${rate < 0 ? '−' : '+'}${Math.abs(rate).toFixed(0)}${gap}ppm`;
 /** What a rate adds in one minute, without its sign: `4.8 ms` for 80 ppm. */
 export const formatPerMinute = (ppm: number): string => formatTimeSpan(ppm * 60);
-/** `12,345` */
-export const formatCount = (n: number): string => `${n}`.replace(/(?<!\..*)\B(?=(?:\d{3})+(?!\d))/g, ',');
 
 /** From this size on, an offset is rounded to whole milliseconds. */
 const minWholeMsUs = 10_000;

@@ -2,11 +2,11 @@
 
 import { describeDuration } from '../../core/text/duration.ts';
 import type { NameOf } from '../../core/text/names.ts';
-import { formatAll, pluralise } from '../../core/text/plural.ts';
+import { formatAll, formatCount, pluralise } from '../../core/text/plural.ts';
 import type { Crash, LockStep } from '../journal/episodes.ts';
 import { describeRule } from './algorithms.ts';
 import { sumMessages } from './election.ts';
-import { formatCount, formatTimeSpan } from './format.ts';
+import { formatTimeSpan } from './format.ts';
 import { describeHolders, describeWaits } from './waits.ts';
 import type { Ids, Wordings } from './wordings.ts';
 

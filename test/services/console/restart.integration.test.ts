@@ -2,7 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { fetchJournal } from '../../../services/lab/client/console-client.ts';
+import { fetchJournal } from '../../../services/lab/client/journal-client.ts';
 import { runLockstep, up } from '../../helpers/integration/lab/command-line.ts';
 import { hasFileModes } from '../../helpers/platform.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';

@@ -5,7 +5,8 @@ import summaries from '../../../services/lab/commands/summaries.json' with { typ
 import { Failure } from '../../../services/lab/failure.ts';
 import { lockstep } from '../../helpers/run-command.ts';
 
-vi.mock('../../../services/lab/client/open.ts', () => ({
+vi.mock('../../../services/lab/client/open.ts', async (importOriginal) => ({
+  ...(await importOriginal()),
   openCluster: vi.fn(() => Promise.reject(new Failure('no cluster'))),
 }));
 

@@ -15,12 +15,11 @@ import { processCommands } from '../../../../shared/monitor/commands/process-com
 import { fetchState, OtherRelease } from '../../client/console-client.ts';
 import { serveConsoleRequests } from '../../client/console-requests.ts';
 import type { RunningCluster } from '../../client/find.ts';
-import { type ClusterFlags, openCluster } from '../../client/open.ts';
+import { addClusterOptions, type ClusterFlags, openCluster } from '../../client/open.ts';
 import type { TimedFaults } from '../../client/timed-faults.ts';
 import { exitCodes, Failure, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { TerminalOutput } from '../../terminal/output.ts';
-import { addClusterOptions } from '../live.ts';
 
 const examples = `
 Examples:

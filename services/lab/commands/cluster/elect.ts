@@ -5,16 +5,10 @@ import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts
 import { describeLastElection } from '../../../../shared/monitor/sentences/election-result.ts';
 import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
+import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { waitForResult } from '../../client/wait.ts';
 import { Failure } from '../../failure.ts';
-import {
-  addLiveOptions,
-  type CommandOutput,
-  executeCommand,
-  type LiveFlags,
-  requireNodeView,
-  runOnCluster,
-} from '../live.ts';
+import { type CommandOutput, executeCommand, requireNodeView, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 
 const examples = `

@@ -10,16 +10,10 @@ import { parseDuration, seconds } from '../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
+import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { waitForResult } from '../../client/wait.ts';
 import { Failure } from '../../failure.ts';
-import {
-  addLiveOptions,
-  type CommandOutput,
-  executeCommand,
-  type LiveFlags,
-  requireNodeView,
-  runOnCluster,
-} from '../live.ts';
+import { type CommandOutput, executeCommand, requireNodeView, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 
 const examples = `

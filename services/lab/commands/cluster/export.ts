@@ -20,7 +20,7 @@ import { type HistoryHeader, inTimeOrder, writeHistorySpan } from '../../../../s
 import { nodesIn } from '../../../../shared/simulation/replay/guess.ts';
 import { checkedEntries } from '../../../../shared/simulation/replay/inferred-events.ts';
 import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
-import { type ClusterFlags, openCluster } from '../../client/open.ts';
+import { addClusterOptions, type ClusterFlags, openCluster } from '../../client/open.ts';
 import { Failure, usageFailure } from '../../failure.ts';
 import { fileKinds } from '../../file-kinds.ts';
 import { type LongTask, runLongTask } from '../../long-task.ts';
@@ -37,7 +37,6 @@ import {
   withHistoryStream,
 } from '../../runner/history-stream.ts';
 import { Spool } from '../../spool.ts';
-import { addClusterOptions } from '../live.ts';
 
 /** These formats always have the whole run. */
 const wholeFormats = {

@@ -5,11 +5,10 @@ import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { formatProgramFailures } from '../../../common/program-failure.ts';
 import { fetchState } from '../../client/console-client.ts';
-import { openCluster } from '../../client/open.ts';
+import { addLiveOptions, type LiveFlags, openCluster } from '../../client/open.ts';
 import { exitCodes } from '../../failure.ts';
 import { formatStatus, formatStatusTable } from '../../terminal/table.ts';
 import { coloured, type Layout, outputColumns, wrapForTerminal, wrapLine } from '../../terminal/text.ts';
-import { addLiveOptions, type LiveFlags } from '../live.ts';
 
 const examples = `
 Examples:

@@ -5,9 +5,10 @@ import type { Choice } from '../../../../shared/runtime/node/setup.ts';
 import { formatChoice, switchArguments, switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
+import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { waitForResult } from '../../client/wait.ts';
 import { usageFailure } from '../../failure.ts';
-import { addLiveOptions, executeCommand, type LiveFlags, runOnCluster } from '../live.ts';
+import { executeCommand, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 
 const examples = `

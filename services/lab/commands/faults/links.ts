@@ -10,15 +10,9 @@ import type { LinkCommandName, LinkFault } from '../../../../shared/runtime/faul
 import { optionsOf } from '../../../../shared/simulation/scenario/command-names.ts';
 import { parseFaultCommand } from '../../../../shared/simulation/scenario/fault-commands.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
+import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { usageFailure } from '../../failure.ts';
-import {
-  addLiveOptions,
-  type CommandOutput,
-  executeCommand,
-  type LiveFlags,
-  replaceLeader,
-  runOnCluster,
-} from '../live.ts';
+import { type CommandOutput, executeCommand, replaceLeader, runOnCluster } from '../live.ts';
 
 interface CommandHelp {
   readonly description: string;

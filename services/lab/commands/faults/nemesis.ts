@@ -16,9 +16,10 @@ import { defaultPlanDuration, planFaults } from '../../../../shared/simulation/s
 import { trueNow } from '../../../common/clock.ts';
 import { fetchState } from '../../client/console-client.ts';
 import type { RunningCluster } from '../../client/find.ts';
+import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { executeTimeline } from '../../runner/timeline.ts';
-import { addLiveOptions, type CommandOutput, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
+import { type CommandOutput, requireNodeView, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 
 interface Flags extends LiveFlags {

@@ -8,16 +8,9 @@ import type { NodeFault } from '../../../../shared/runtime/faults/types.ts';
 import { optionsOf } from '../../../../shared/simulation/scenario/command-names.ts';
 import { parseFaultCommand } from '../../../../shared/simulation/scenario/fault-commands.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
+import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { usageFailure } from '../../failure.ts';
-import {
-  addLiveOptions,
-  type CommandOutput,
-  executeCommand,
-  type LiveFlags,
-  replaceLeader,
-  requireNodeView,
-  runOnCluster,
-} from '../live.ts';
+import { type CommandOutput, executeCommand, replaceLeader, requireNodeView, runOnCluster } from '../live.ts';
 
 interface CommandHelp {
   readonly description: string;

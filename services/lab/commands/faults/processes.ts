@@ -13,16 +13,10 @@ import { explainNodeFault } from '../../../../shared/runtime/faults/descriptions
 import { undoActionOf } from '../../../../shared/runtime/faults/types.ts';
 import { fetchState, sendCommand } from '../../client/console-client.ts';
 import type { RunningCluster } from '../../client/find.ts';
+import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { Failure, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
-import {
-  addLiveOptions,
-  type CommandOutput,
-  isLeaderWord,
-  type LiveFlags,
-  requireNodeView,
-  runOnCluster,
-} from '../live.ts';
+import { type CommandOutput, isLeaderWord, requireNodeView, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 
 const descriptions: Readonly<Record<ProcessCommandName, string>> = {

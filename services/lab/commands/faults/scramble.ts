@@ -8,9 +8,10 @@ import { describeSigned } from '../../../../shared/core/text/duration.ts';
 import { nodeNamer } from '../../../../shared/core/text/names.ts';
 import { firstRoundExplainer } from '../../../common/first-round.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
+import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { waitForResult } from '../../client/wait.ts';
 import { Failure } from '../../failure.ts';
-import { addLiveOptions, executeCommand, type LiveFlags, runOnCluster } from '../live.ts';
+import { executeCommand, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 
 const examples = `

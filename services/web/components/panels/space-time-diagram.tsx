@@ -8,7 +8,8 @@
 import { computed, type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
-import { formatCount, formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
+import { formatCount } from '../../../../shared/core/text/plural.ts';
+import { formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
 import type { Cone } from '../../data/analysis/cone.ts';
 import type { Message } from '../../data/history/messages.ts';
 import { recording } from '../../data/playback/run-progress.ts';

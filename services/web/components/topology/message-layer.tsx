@@ -6,7 +6,8 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
-import { formatCount, formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
+import { formatCount } from '../../../../shared/core/text/plural.ts';
+import { formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
 import { everyFrame, isThrottled } from '../../data/state/animation.ts';
 import { fittedSpan } from '../../data/state/diagram-span.ts';
 import { shownFamilies } from '../../data/state/display.ts';

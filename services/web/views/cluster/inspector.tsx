@@ -1,8 +1,8 @@
 /** The details of the selected node: its clock, its leader and its lock state. */
 import type { ComponentChildren } from 'preact';
+import { formatCount } from '../../../../shared/core/text/plural.ts';
 import type { NodeView } from '../../../../shared/monitor/frames/live-frames.ts';
 import {
-  formatCount,
   formatEstimate,
   formatPpm,
   formatSigned,

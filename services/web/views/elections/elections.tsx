@@ -1,11 +1,11 @@
 /** The Elections view: the last election step by step, the leaders over time, and the messages compared with theory. */
 
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
-import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
+import { formatAll, formatCount, pluralise } from '../../../../shared/core/text/plural.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { LimitsView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { describeLastRejoin } from '../../../../shared/monitor/sentences/changes.ts';
-import { formatCount, formatLimits, formatTermNumber } from '../../../../shared/monitor/sentences/format.ts';
+import { formatLimits, formatTermNumber } from '../../../../shared/monitor/sentences/format.ts';
 import { PartitionButton } from '../../components/operate/partition.tsx';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
 import { TableHead } from '../../components/widgets/table-head.tsx';

@@ -1,11 +1,10 @@
 /** The journal's episodes, with the changes between them. One episode at a time is open, and shows its figures. */
 
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import { pluralise } from '../../../../shared/core/text/plural.ts';
+import { formatCount, pluralise } from '../../../../shared/core/text/plural.ts';
 import type { Episode } from '../../../../shared/monitor/journal/episodes.ts';
 import { maxChanges, maxEpisodes } from '../../../../shared/monitor/journal/journal.ts';
 import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
-import { formatCount } from '../../../../shared/monitor/sentences/format.ts';
 import { damageSentence, describeGap } from '../../../../shared/monitor/sentences/gaps.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import type { Cast } from '../../../../shared/monitor/steps/story.ts';

@@ -1,11 +1,11 @@
 /** The Lock view: who is inside, who waits and in which order, and one entry with its messages. */
 import { useEffect } from 'preact/hooks';
+import { formatCount } from '../../../../shared/core/text/plural.ts';
 import { holderWord, meansHolder } from '../../../../shared/monitor/commands/holder.ts';
 import { granteeOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { absentNodesOf } from '../../../../shared/monitor/frames/waits.ts';
 import { describeRule, hasCoordinator } from '../../../../shared/monitor/sentences/algorithms.ts';
-import { formatCount } from '../../../../shared/monitor/sentences/format.ts';
 import { cutEntry } from '../../../../shared/monitor/steps/lock/entry.ts';
 import { usesTopology } from '../../components/network-graph/structure.ts';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';

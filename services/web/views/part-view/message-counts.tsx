@@ -1,8 +1,8 @@
 /** The counts of one view's messages since the start, by kind and outcome. The running algorithm comes first. */
 
 import { messageNameOf, parseProgramName } from '../../../../shared/core/message-names.ts';
+import { formatCount } from '../../../../shared/core/text/plural.ts';
 import { senderOf, titleOf } from '../../../../shared/monitor/sentences/algorithms.ts';
-import { formatCount } from '../../../../shared/monitor/sentences/format.ts';
 import { TableHead } from '../../components/widgets/table-head.tsx';
 import { store } from '../../data/state/model.ts';
 import { type Family, familyOf } from '../../styles/message-style.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { formatCount } from '../../../../shared/core/text/plural.ts';
 import {
-  formatCount,
   formatErrorBound,
   formatLimits,
   formatPpm,
