@@ -179,6 +179,7 @@ describe('the last election', () => {
       toUs: 467_000,
       starts: [{ node: 1, atUs: 467_000, suspicion: { atUs: 0 } }],
       winners: [1],
+      wins: [{ node: 1 }],
       leaders: [],
       partition: null,
       durationUs: 5_000,
