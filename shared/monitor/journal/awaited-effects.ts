@@ -32,7 +32,8 @@ const actsOnProcess = ({ verb }: CommandNote): boolean => Object.hasOwn(processE
 function canActOn({ verb }: CommandNote, state: NodeState): boolean {
   if (verb === 'restart') return true;
   if (verb === 'resume') return isSilent(state);
-  if (verb === 'pause' || verb === 'stall') return state === 'running' || state === 'starting';
+  if (verb === 'stall') return state === 'running' || state === 'starting';
+  if (verb === 'pause') return state !== 'paused' && state !== 'down';
   return state !== 'down';
 }
 

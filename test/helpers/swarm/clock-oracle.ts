@@ -446,6 +446,7 @@ export function expectTrueConvergence(run, convergence) {
       expect(label, `a clock that was down at ${where}`).toBe(name);
       continue;
     }
+    if (label === name && !isReported(id, firstUs) && samples[0].errorsUs[column] === null) continue;
     const { atUs } = samples.find(({ errorsUs }) => errorsUs[column] !== null);
     const us = errorAt(lineAt(run, id, atUs), atUs);
     expect(isNear(amountIn(label.slice(name.length)), us, 500 + Math.abs(us) / 200), `${label} of ${where}`).toBe(true);

@@ -256,6 +256,12 @@ it('says that a stalled node was stalled, although the console only finds it unr
   ]);
 });
 
+it('has one change for the pause of a stalled node', () => {
+  const silence = (seconds, state) => [seconds, 3, 'node.silent', { state }];
+  const lines = [silence(5, 'unreachable'), given(6, 3, 'pause', undefined), silence(6.1, 'paused')];
+  expect(changesOf([...start, ...lines]).slice(1)).toEqual(['5 unreachable 3', '6 paused 3']);
+});
+
 it('has a pause of the whole cluster and its console, which only the nodes can report', () => {
   const stalls = [1, 2, 3].map((node) => [25, node, 'heartbeat.stalled', { gap: 20e6 }]);
   expect(sentencesOf(stalls)).toEqual(['5 a, b and c did not run for 20 s']);
