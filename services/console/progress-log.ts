@@ -27,6 +27,16 @@ const statusEveryMs = 10_000;
 /** The URL of the web UI is logged this often, so that it is always on the last screen of a quiet cluster's log. */
 const urlEveryMs = 60_000;
 
+/** The log has nothing new to say while the answer stays the same. */
+const answersOfClocks = {
+  agree: 'agree',
+  'too-few': 'agree',
+  converging: 'apart',
+  apart: 'apart',
+  stopped: 'apart',
+  'no-member': 'no-member',
+} as const;
+
 /**
  * Returns the function to call with each state. `url` is the URL of the web UI, or `undefined` if `lockstep up` prints
  * it instead. `restartCommandOf` gives the shell command that restarts a node's container, if that would bring it back now.
@@ -111,12 +121,13 @@ export function progressLogger(
     logged = last;
   }
 
-  /** Clocks that become stuck or free, or agree again, are logged at once. Others are logged with each status. */
+  /** Clocks that become stuck or free, agree again or lose their last member are logged at once. Others are logged with each status. */
   function logClocks(state: StateView, hasStatusLine: boolean): void {
     const agreement = judgeClocks(state);
     const { kind } = agreement;
-    const answer =
-      kind === 'stuck' ? keyOfObstacle(agreement) : kind === 'agree' || kind === 'too-few' ? 'agree' : 'apart';
+    const hasStarted = state.nodes.some(({ name, role }) => role === 'member' && nodesThatRan.has(name));
+    if (kind === 'no-member' && !hasStarted) return;
+    const answer = kind === 'stuck' ? keyOfObstacle(agreement) : answersOfClocks[kind];
     const isNews = answer !== saidOfClocks && (answer !== 'apart' || saidOfClocks !== 'agree');
     if (!isNews && (!hasStatusLine || answer === 'agree')) return;
     saidOfClocks = answer;

@@ -28,7 +28,8 @@ function describeLeaders({ moment, leaders }: { moment: keyof typeof moments; le
 }
 
 function describeRivals({ nodes, forUs }: Rivals, nameOf: NameOf): string {
-  const names = formatAll(nodes.map(nameOf));
+  // Those of one side may have led one after another.
+  const names = `${nodes.length > 2 ? 'at least two of ' : ''}${formatAll(nodes.map(nameOf))}`;
   return forUs === null
     ? `${names} led at the same time`
     : `${names} led at the same time for ${formatTimeSpan(forUs)}`;

@@ -115,12 +115,21 @@ export function watchClockAnswers(cluster, store, faultsUs, tell) {
     const views = {
       page: `${statusLineOf(shown, () => undefined, atUs).text} ${describeAgreement(judgeClocks(shown))}`,
       status: formatStatus(state, { rows: 200, columns: 2_000, paint: plain }).join('\n'),
-      log: entries.findLast((text) => /^The clocks|^No clock|^Fewer/.test(text)) ?? '',
+      log: entries.findLast((text) => /^The clocks|^No clock|^No member|^Fewer/.test(text)) ?? '',
     };
     const names = state.nodes.filter(({ up }) => up).map(({ name }) => name);
     const clocksAt = (us) => trueClocksAt(cluster, us).filter(({ name }) => names.includes(name));
     const clocks = clocksAt(atUs);
     const context = `at ${atUs / 1e6} s, the clocks are ${spreadOf(clocks)} us apart.\n${Object.values(views).join('\n')}\n${tell()}`;
+
+    if (
+      !state.nodes.some(({ role, up }) => role === 'member' && up) &&
+      state.nodes.some((one) => one.state === 'down')
+    ) {
+      for (const view of Object.values(views)) expect(view, context).toContain('No member is running');
+      expect(views.page, context).not.toMatch(/All is well|clocks agree/);
+      return;
+    }
 
     const [now, soon] = [clocks, clocksAt(atUs + leadUs)].map((some) => trueObstaclesOf(some, state));
     const named = obstacleIn(views.page);

@@ -193,3 +193,11 @@ it('logs each part of a switch once, but not the first setup', () => {
     [],
   ]);
 });
+
+it('says at once that no member runs, but not while the cluster starts', () => {
+  const at = start(url);
+  const without = (state) => ({ ...healthy, leader: null, nodes: [down('kmc', state), down('mit', state)] });
+  expect(at(100, without('starting'))).toEqual([]);
+  at(200, healthy);
+  expect(at(300, without('down')).at(-1)).toMatch(/^No member is running/);
+});

@@ -110,6 +110,7 @@ const table = [
   ['cuts', 'The network was partitioned: p was cut off from q', { cuts: [...cuts, { from: 2, to: [1] }] }],
   ['cuts', 'Another partition remained: the links from p to q were cut', { cuts, isRest: true }],
   ['rivals', 'p and q led at the same time for 2 s', { forUs: 2e6 }],
+  ['rivals', 'at least two of p, q and r led at the same time', { nodes: [1, 2, 3], forUs: null }],
   ['leaders', 'At that moment, there is no leader', { moment: 'beginning', leaders: [] }],
   ['leaders', 'With the links still cut, q and r lead at the same time', { moment: 'still-cut', leaders: [2, 3] }],
   ['leaders', 'At the end of the partition, q is the only leader', { moment: 'end', leaders: [2] }],
