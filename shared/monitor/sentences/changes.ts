@@ -149,7 +149,10 @@ export function describeCuts(cuts: readonly Cut[], nameOf: NameOf, isRest = fals
 }
 
 function describeClockFaults(events: readonly ConsoleEvent[], nameOf: NameOf): string {
-  const jumps = events.filter(isJump).map(({ node, by }) => `${nameOf(node)} by ${formatSigned(by)}`);
+  const jumps = events
+    .filter(isJump)
+    .toSorted((a, b) => a.node - b.node)
+    .map(({ node, by }) => `${nameOf(node)} by ${formatSigned(by)}`);
   if (jumps.length > 1 && jumps.length === events.length) return `${jumps.length} clocks jumped: ${formatAll(jumps)}`;
   return events.map((event) => toWebSentence(event, (id) => nameOf(Number(id)))?.brief).join('; ');
 }

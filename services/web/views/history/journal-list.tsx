@@ -31,11 +31,13 @@ export function JournalList({ kinds }: { readonly kinds?: readonly string[] }) {
   const { episodes, changes, droppedEpisodes, droppedChanges, run } = journal;
   // The headline of a switch is the sentence of its change.
   const toldIds = new Set(episodes.flatMap((episode) => (episode.kind === 'switch' ? episode.cause.id : [])));
-  // A change comes before the episode that it causes in the same instant.
   const gaps = (run?.gaps ?? []).map((gap) => ({ ...gap, kind: 'gap', id: gap.fromUs }) as const);
+  // A change comes before the episode that it causes, although a crash counts from the node's last report.
+  const placeOf = ({ fromUs, cause }: Pick<Episode, 'fromUs'> & Partial<Pick<Episode, 'cause'>>): number =>
+    Math.max(fromUs, cause?.fromUs ?? fromUs);
   const entries = [...gaps, ...changes.filter(({ id }) => !toldIds.has(id)), ...episodes]
     .filter((entry) => kinds?.includes(entry.kind) ?? true)
-    .sort((a, b) => a.fromUs - b.fromUs);
+    .sort((a, b) => placeOf(a) - placeOf(b));
   const count = usePlayhead(() => {
     const untilUs = seenUntilUs();
     return entries.findLastIndex(({ fromUs }) => fromUs <= untilUs) + 1;
