@@ -1,7 +1,7 @@
 # One image for every container of a cluster: node, console, key and the command line differ only in their command.
 # It uses no BuildKit feature (`# syntax=`, `COPY --chmod`, `RUN --mount`): Compose falls back to the classic builder if buildx is missing.
 ARG NODE_IMAGE=node:26.15.1-trixie-slim
-# `grade --image` replaces this.
+# `grade` replaces this with Python's image, or with that of `--image`. The classic builder downloads the base of every stage.
 ARG GRADER_IMAGE=${NODE_IMAGE}
 
 # The build tools stay in this stage and the next two. BuildKit runs those two side by side.
@@ -35,7 +35,8 @@ RUN find / -xdev -type f -perm /6000 -exec chmod a-s {} + && chmod 700 /root
 # Node needs libatomic, which slim images lack.
 COPY --from=tools /usr/local/bin/node /usr/local/bin/node
 COPY --from=tools /usr/lib/*/libatomic.so.1.* /usr/local/lib/
-RUN ldconfig
+COPY services/lab/grade/container/py.sh /usr/local/bin/py
+RUN ldconfig && chmod 755 /usr/local/bin/py
 WORKDIR /root/lockstep
 COPY package.json ./
 COPY --from=programs /app/dist ./dist

@@ -19,9 +19,9 @@ import type { CheckPlan } from '../../check/stages.ts';
 import { exitCodes, usageFailure } from '../../failure.ts';
 import { type Checker, createChecker, selectSystemVariables } from '../../grade/check-copy.ts';
 import { type FileFlags, locateClassFiles } from '../../grade/class-files.ts';
-import { findWantedFile, listNamedFolders } from '../../grade/commands.ts';
+import { findWantedFile, isPythonOrNode, listNamedFolders } from '../../grade/commands.ts';
 import { createContainerChecker } from '../../grade/container/checker.ts';
-import { countDockerCores, prepareImage } from '../../grade/container/image.ts';
+import { prepareImage } from '../../grade/container/image.ts';
 import { gradeSubmission } from '../../grade/grade-submission.ts';
 import { formatCsvHeader } from '../../grade/scores.ts';
 import { type Layout, layouts, openSubmissions } from '../../grade/submissions.ts';
@@ -115,8 +115,8 @@ function refuseStrayOptions(flags: Flags): void {
 function chooseChecker(program: Program, flags: Flags): Checker {
   if (flags.trust)
     return createChecker({ jobs: jobsOf(flags), env: selectSystemVariables(process.env), uid: flags.uid });
-  const cores = countDockerCores();
-  return createContainerChecker(prepareImage(program, flags.image), flags.jobs ?? cores);
+  const image = prepareImage({ needsCompilers: !isPythonOrNode(program), base: flags.image });
+  return createContainerChecker(image, flags.jobs);
 }
 
 async function gradeAll(typed: string, path: string, words: readonly string[], flags: Flags): Promise<void> {

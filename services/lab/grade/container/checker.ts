@@ -11,7 +11,7 @@ import { ownGroup, withForwardSlashes } from '../../../common/platform.ts';
 import { runDockerAsync } from '../../client/docker.ts';
 import type { Checker, Job } from '../check-copy.ts';
 import { walk } from '../walk.ts';
-import { CannotIsolate } from './image.ts';
+import { CannotIsolate, countDockerCores } from './image.ts';
 import { formatLine, type Reply, type Request } from './messages.ts';
 
 /** How long an aborted checker may take to end by itself. */
@@ -65,7 +65,7 @@ async function* formatRequests(job: Job, jobs: number): AsyncGenerator<string> {
 
 /** The checker rejects with `CannotIsolate` if Docker does not start the container. */
 export const createContainerChecker =
-  (image: string, jobs: number): Checker =>
+  (image: string, jobs: number = countDockerCores()): Checker =>
   async (job, signal, report) => {
     const name = `lockstep-grade-${randomUUID()}`;
     // If Lockstep is killed, the checker sees the end of its input, and the container ends too.

@@ -5,12 +5,12 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { printableLines } from '../../../../shared/core/text/printable.ts';
 import { dockerFolder } from '../../../common/package.ts';
-import { runDocker } from '../../client/docker.ts';
+import { pagePython } from '../../../starter/languages.ts';
+import { type DockerResult, runDocker } from '../../client/docker.ts';
 import { exitCodes, Failure } from '../../failure.ts';
-import { type Commands, isPythonOrNode } from '../commands.ts';
 
 const label = 'lockstep.sources';
-const interpreters = 'python3 python-is-python3';
+const defaultBase = `python:${pagePython}-slim-trixie`;
 const compilers = 'default-jdk-headless g++ make';
 
 export class CannotIsolate extends Failure {
@@ -39,36 +39,51 @@ export function countDockerCores(): number {
 }
 
 /** A clone can change without a new version, and an old checker would give other marks. */
-function hashSources(buildArgument: string): string {
-  const patterns = ['Dockerfile', 'package-lock.json', 'shared/**/*.ts', 'services/{lab,common}/**/*.ts'];
-  const hash = createHash('sha256').update(buildArgument);
+function hashInputs(settings: readonly string[]): string {
+  const patterns = ['Dockerfile', 'package-lock.json', 'shared/**/*.ts', 'services/{lab,common}/**/*.{ts,sh}'];
+  const hash = createHash('sha256').update(settings.join('\n'));
   for (const path of globSync(patterns, { cwd: dockerFolder }).toSorted())
     hash.update(readFileSync(join(dockerFolder, path)));
   return hash.digest('hex');
 }
 
-function chooseImage(commands: Commands, base: string | undefined): readonly [tag: string, buildArgument: string] {
-  if (base !== undefined) return ['own', `GRADER_IMAGE=${base}`];
-  return isPythonOrNode(commands)
-    ? ['python', `LANGUAGES=${interpreters}`]
-    : ['compilers', `LANGUAGES=${interpreters} ${compilers}`];
+/** Shows the progress of a slow command. Standard output may have the scores. */
+function runVisibly(args: readonly string[], image: string): void {
+  const { status } = spawnSync('docker', args, { cwd: dockerFolder, stdio: ['ignore', 2, 2] });
+  if (status !== 0) throw new CannotIsolate(`Docker could not ${args[0]} ${image}. Its message is above.`);
 }
 
-/** Returns the id of the image. `base` is the lecturer's own image, which has the language. */
-export function prepareImage(commands: Commands, base: string | undefined): string {
-  const [tag, buildArgument] = chooseImage(commands, base);
-  const name = `lockstep/grader:${tag}`;
-  const sources = hashSources(buildArgument);
-  const findImage = (): string =>
-    /^sha256:\w+/.exec(
-      runDocker(['images', '--quiet', '--no-trunc', `--filter=label=${label}=${sources}`]).output,
-    )?.[0] ?? '';
-  const existing = findImage();
-  if (existing !== '') return existing;
+/** Returns the id of an image, which `create` must provide if it is missing. */
+function provideImage(name: string, create: () => void): string {
+  const inspect = (): DockerResult => runDocker(['image', 'inspect', '--format={{.Id}}', name]);
+  if (!inspect().ok) create();
+  const { ok, output } = inspect();
+  if (!ok) throw new CannotIsolate(output);
+  return output.trim();
+}
 
+export interface ImageNeeds {
+  readonly needsCompilers: boolean;
+  /** The lecturer's own image, which must have the languages. */
+  readonly base?: string | undefined;
+}
+
+/** Returns the id of the image, which changes with its content. */
+export function prepareImage({ needsCompilers, base }: ImageNeeds): string {
+  countDockerCores();
+  const from = base ?? defaultBase;
+  const packages = needsCompilers && base === undefined ? compilers : '';
+  // The same name can stand for another image tomorrow.
+  const baseId = provideImage(from, () => runVisibly(['pull', from], from));
+  const inputs = `${label}=${hashInputs([baseId, packages])}`;
+  const findImage = (): string | undefined =>
+    /^sha256:\w+/.exec(runDocker(['images', '--quiet', '--no-trunc', `--filter=label=${inputs}`]).output)?.[0];
+  const existing = findImage();
+  if (existing !== undefined) return existing;
+
+  const name = `lockstep/grader:${base === undefined ? (needsCompilers ? 'compilers' : 'python') : 'own'}`;
   console.error(`Building the Docker image ${name}. This takes a few minutes the first time.`);
-  const options = ['--target=grader', `--build-arg=${buildArgument}`, `--label=${label}=${sources}`, `--tag=${name}`];
-  const { status } = spawnSync('docker', ['build', ...options, '.'], { cwd: dockerFolder, stdio: ['ignore', 2, 2] });
-  if (status !== 0) throw new CannotIsolate(`Docker could not build ${name}. Its message is above.`);
-  return findImage();
+  const settings = [`--build-arg=GRADER_IMAGE=${from}`, `--build-arg=LANGUAGES=${packages}`];
+  runVisibly(['build', '--target=grader', ...settings, `--label=${inputs}`, `--tag=${name}`, '.'], name);
+  return findImage() ?? '';
 }
