@@ -2,7 +2,8 @@
 import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { extname, resolve } from 'node:path';
+import { homedir } from 'node:os';
+import { extname, join, resolve } from 'node:path';
 
 const { platform } = process;
 
@@ -27,6 +28,12 @@ export const timerTickUs = isWindows ? 15_625 : 0;
 
 /** The variable that names the folder for temporary files. */
 export const temporaryFolderVariable = isWindows ? 'TEMP' : 'TMPDIR';
+
+/** Lockstep's folder in the user's cache. It need not exist. Throws for a user without a home folder. */
+export function findCacheFolder(): string {
+  const chosen = process.env.XDG_CACHE_HOME || (isWindows && process.env.LOCALAPPDATA);
+  return join(chosen || join(homedir(), platform === 'darwin' ? 'Library/Caches' : '.cache'), 'lockstep');
+}
 
 /** The program and the first arguments that open a URL in the default browser. */
 export const browserOpener: readonly [program: string, ...args: string[]] = isWindows

@@ -7,6 +7,9 @@ import type { FileKind } from './output.ts';
 
 const startsWith = (noun: string, pattern: RegExp): FileKind => ({ noun, matches: (start) => pattern.test(start) });
 
+/** For a file whose name Lockstep chooses. Whatever has that name is kept, unless Lockstep wrote it. */
+export const anyContent: FileKind = { noun: 'a file', matches: () => true };
+
 export const fileKinds = {
   // A history of version 1 or 2 may begin with a plain event.
   history: startsWith('a history', /^\{"(?:format":"lockstep-history"|seq":\d+,"node":)/),
@@ -25,14 +28,10 @@ export const fileKinds = {
   scores: startsWith('a table of scores', /^"?submission\W+score\W+max_score\W/),
   studentReport: startsWith('a report', /^.+?: (?:\d+ of \d+ stages? passed|no mark, because )/),
   offsets: startsWith('a table of offsets', /^Time since the start \(s\),/),
-  report: startsWith(
-    'the report of a run',
-    /^<!doctype html>\n(?:.*\n){4}<title>Report of a run<\/title>\n(?![\s\S]*<p class="own-note">)/,
-  ),
-  // A lab record from the web UI has the student's name at the bottom left.
+  report: startsWith('the report of a run', /^<!doctype html>\n(?:.*\n){4}<title>Report of a run<\/title>\n/),
   exerciseReport: startsWith(
     'the report of an exercise',
-    /^<!doctype html>\n(?:.*\n){5}<style>\n@page \{\s+margin: 14mm 16mm;(?: \}|\s+@bottom-left \{ content: "";)/,
+    /^<!doctype html>\n(?:.*\n){5}<style>\n@page \{\s+margin: 14mm 16mm;/,
   ),
 } as const satisfies Readonly<Record<string, FileKind>>;
 
@@ -48,4 +47,5 @@ const isUnedited = (text: string): boolean => text === addChecksum(text.slice(0,
 export const uneditedFile = (noun: string, pattern: RegExp, text?: string): FileKind => ({
   noun,
   matches: (start) => start === text || (pattern.test(start) && isUnedited(start)),
+  matchesOnlyUnedited: true,
 });

@@ -1,46 +1,33 @@
 /**
  * Every file that a command writes for the user goes through `openOutput`. A command calls it before its work starts,
- * so that a refusal comes at once, and writes when it has a result. An existing file is replaced only if it is empty, or
- * of the kind that the command writes, and never if it is one of the command's inputs.
+ * so that a refusal comes at once, and writes when it has a result. It refuses an input of the command, and a file of
+ * another kind. If the file is not exactly what Lockstep last wrote there, the old content is kept under another name.
  */
 
-import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import {
-  type BigIntStats,
-  closeSync,
-  existsSync,
-  fchmodSync,
-  fchownSync,
-  fstatSync,
-  fsyncSync,
-  lstatSync,
-  mkdirSync,
-  openSync,
-  statSync,
-  writeSync,
-} from 'node:fs';
-import { dirname, join, sep } from 'node:path';
+import { type BigIntStats, closeSync, fstatSync, lstatSync, openSync, statSync, writeSync } from 'node:fs';
+import { basename, dirname, join, sep } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { decodeText } from '../../shared/simulation/formats/text.ts';
-import { removeFile, renamePath, retryWhileHeld } from '../common/held-files.ts';
-import { exitCodes, Failure, isSystemError, lackOf, reasonOf } from './failure.ts';
+import { removeFile, retryWhileHeld } from '../common/held-files.ts';
+import { exitCodes, Failure, lackOf, reasonOf } from './failure.ts';
 import { readStart } from './input.ts';
+import { digestOf, digestOfFile, keepCopy } from './kept-files.ts';
 import type { LongTask } from './long-task.ts';
 import { findRealFile, findRealFolder, isLink } from './real-path.ts';
-import type { Spool } from './spool.ts';
+import { findWritableFolder, type Part, replaceFile, writeInPlace, writeParts } from './replace-file.ts';
+import { createProgressLine } from './terminal/progress.ts';
+import { rememberWrite, wasWrittenLast } from './written-files.ts';
 
-type Part = string | Uint8Array | Spool;
 type Task = Pick<LongTask, 'releaseInterrupts'>;
 
 export interface FileKind {
   /** With its article, as in "a history". */
   readonly noun: string;
-  /**
-   * Whether Lockstep wrote this file. `start` is its first megabyte as text, with
-   * `\n` for `\r\n`.
-   */
+  /** Whether a file is of this kind. `start` is its first megabyte as text, with `\n` for `\r\n`. */
   matches(start: string): boolean;
+  /** Whether only a file without edits matches, so that no copy of it is needed. */
+  readonly matchesOnlyUnedited?: boolean;
 }
 
 export interface OutputOptions {
@@ -55,6 +42,12 @@ export interface OutputOptions {
   readonly realPath?: string;
 }
 
+interface WriteOptions {
+  /** Keeps the old content even if nobody has edited it, unless it equals the new content. */
+  readonly keepsOld?: boolean;
+  readonly task?: Task | undefined;
+}
+
 export interface Output {
   readonly path: string;
   /** Found when the output is opened. A link that appears later is not followed. */
@@ -67,8 +60,11 @@ export interface Output {
    * Replaces the content by the parts, one after another, and creates missing folders. If that fails, it throws a
    * `Failure`, and the file keeps its old content. Within a `task`, Ctrl-C waits until a file is replaced, so that no
    * temporary file remains. It does not wait for a pipe or a device, whose reader may never read.
+   * If the old content is kept, a sentence on standard error says where.
    */
   write(parts: readonly Part[], task?: Task): void;
+  /** Like `write`, but prints nothing. If the old content is kept, it returns that path, and the caller tells the user. */
+  writeQuietly(parts: readonly Part[], options?: WriteOptions): string | undefined;
 }
 
 /** The file must stay as it is. */
@@ -85,6 +81,9 @@ export function refuseForeignFile(path: string, { noun }: FileKind): never {
 }
 
 const maxStartBytes = 1024 * 1024;
+
+/** The real paths of this command's outputs. No old content is kept under one of them. */
+const outputPaths = new Set<string>();
 
 /** Creates nothing. Throws a usage failure if the file cannot be written, and a `ProtectedFile` if it must not. */
 export function openOutput(path: string, kind: FileKind, options: OutputOptions = {}): Output {
@@ -103,15 +102,80 @@ export function openOutput(path: string, kind: FileKind, options: OutputOptions 
     if (old !== undefined) closeSync(retryWhileHeld(() => openSync(realPath, 'r+'), ['EACCES']));
     const folder = findWritableFolder(realPath, old !== undefined);
     const keepsHardLinks = submitted === undefined && old !== undefined && old.nlink > 1;
-    const write = keepsHardLinks ? writeInPlace : replaceFile;
+    outputPaths.add(realPath);
+    const target = { path, realPath, kind, replace: keepsHardLinks ? writeInPlace : replaceFile };
+    const writeQuietly: Output['writeQuietly'] = (parts, { keepsOld = false } = {}) =>
+      orFail(path, exitCodes.failed, () => keepAndReplace(target, parts, keepsOld));
     return {
       path,
       realPath,
       hadContent,
       folder,
-      write: (parts) => orFail(path, exitCodes.failed, () => write(realPath, parts)),
+      writeQuietly,
+      write: (parts) => printKeptFiles([writeQuietly(parts)]),
     };
   });
+}
+
+interface Target extends Pick<Output, 'path' | 'realPath'> {
+  readonly kind: FileKind;
+  readonly replace: typeof replaceFile;
+}
+
+/** Returns the path of the old content, if it is kept. */
+function keepAndReplace(
+  { path, realPath, kind, replace }: Target,
+  parts: readonly Part[],
+  keepsOld: boolean,
+): string | undefined {
+  const digest = digestOf(parts);
+  let kept: { readonly realPath: string; readonly digest: string } | undefined;
+  const show = (copy: string): string => (isLink(path) ? copy : join(dirname(path), basename(copy)));
+
+  function keepIfNeeded(): void {
+    const oldDigest = digestOfFile(realPath);
+    if (oldDigest === undefined || oldDigest === digest || oldDigest === kept?.digest) return;
+    const start = readText(realPath);
+    if (start.trim() === '') return;
+    const isUnedited = (kind.matchesOnlyUnedited && kind.matches(start)) || wasWrittenLast(realPath, oldDigest);
+    if (keepsOld || !isUnedited) kept = { realPath: keepCopy(realPath, outputPaths), digest: oldDigest };
+  }
+
+  try {
+    replace(realPath, parts, keepIfNeeded);
+  } catch (error) {
+    if (kept === undefined) throw error;
+    if (!hasDigest(realPath, kept.digest))
+      throw new Error(`${reasonOf(error)}. Its earlier content is in ${show(kept.realPath)}`);
+    removeFile(kept.realPath);
+    throw error;
+  }
+  rememberWrite(realPath, digest);
+  return kept && show(kept.realPath);
+}
+
+function hasDigest(path: string, digest: string): boolean {
+  try {
+    return digestOfFile(path) === digest;
+  } catch {
+    return false;
+  }
+}
+
+/** One sentence for all results of `writeQuietly`, or `undefined` if nothing was kept. */
+export function describeKeptFiles(results: readonly (string | undefined)[]): string | undefined {
+  const paths = results.filter((path) => path !== undefined);
+  if (paths.length === 0) return undefined;
+  if (paths.length === 1) return `The earlier file may have your edits, so it is kept as ${paths[0]}.`;
+  const where = paths.length <= 3 ? `as ${paths.join(' and ')}` : `with "-old" in their names, such as ${paths[0]}`;
+  return `${paths.length} earlier files may have your edits, so they are kept ${where}.`;
+}
+
+export function printKeptFiles(results: readonly (string | undefined)[]): void {
+  const sentence = describeKeptFiles(results);
+  if (sentence === undefined) return;
+  createProgressLine()('');
+  console.error(sentence);
 }
 
 /** Returns the real path of a folder for outputs, which need not exist. */
@@ -174,106 +238,24 @@ function openStream(path: string): Output {
   const file = openSync(path, 'a');
   // Some devices, such as /dev/full, reject even an empty write.
   writeSync(file, '');
+  function write(parts: readonly Part[], task?: Task): undefined {
+    task?.releaseInterrupts();
+    orFail(path, exitCodes.failed, () => {
+      try {
+        writeParts(file, parts);
+      } finally {
+        closeSync(file);
+      }
+    });
+  }
   return {
     path,
     realPath: path,
     hadContent: false,
     folder: undefined,
-    write(parts, task) {
-      task?.releaseInterrupts();
-      orFail(path, exitCodes.failed, () => writeAndClose(file, parts));
-    },
+    write,
+    writeQuietly: (parts, options) => write(parts, options?.task),
   };
-}
-
-const temporaryFileIn = (folder: string): string => join(folder, `.lockstep-${randomUUID()}`);
-
-/**
- * Returns the nearest folder above `path` that exists. If no file can be created there, only a file that exists can be
- * written. This is tried out, because `access` ignores the permissions of Windows.
- */
-function findWritableFolder(path: string, fileExists: boolean): string | undefined {
-  const folder = dirname(path);
-  if (folder !== path && !existsSync(folder)) return findWritableFolder(folder, fileExists);
-  try {
-    const temporary = temporaryFileIn(folder);
-    closeSync(openSync(temporary, 'wx'));
-    removeFile(temporary);
-    return folder;
-  } catch (error) {
-    if (fileExists) return undefined;
-    throw error;
-  }
-}
-
-/**
- * Creates the folder with the real path `path`, and its parents. Throws if a part of the path has become a link. Node's
- * own `recursive` option loops for ever in a place such as /proc, where creating a folder fails with ENOENT.
- */
-function createFolder(path: string): void {
-  if (dirname(path) !== path) createFolder(dirname(path));
-  if (isLink(path)) throw new Error(`${path} is a link`);
-  if (existsSync(path)) return;
-  try {
-    mkdirSync(path);
-  } catch (error) {
-    // Another command may have created it in the meantime.
-    if (!existsSync(path)) throw error;
-  }
-}
-
-/**
- * Creates or replaces the regular file at the real path `path`, and keeps its mode and owner. The content goes to a new
- * file beside it, which is then renamed. If the system refuses that, as for a file of another user or one that is
- * mounted into a container, the file is written in place.
- */
-function replaceFile(path: string, parts: readonly Part[]): void {
-  createFolder(dirname(path));
-  if (isLink(path)) removeFile(path);
-  const old = statSync(path, { throwIfNoEntry: false });
-  if (old?.isFile() === false) throw new Error('it is not a regular file');
-  const temporary = temporaryFileIn(dirname(path));
-  try {
-    const file = openSync(temporary, 'wx', old === undefined ? 0o666 : 0o600);
-    try {
-      if (old !== undefined) {
-        fchownSync(file, old.uid, old.gid);
-        fchmodSync(file, old.mode);
-      }
-      writeParts(file, parts);
-      // Otherwise a power cut could leave an empty file under the final name.
-      fsyncSync(file);
-    } finally {
-      closeSync(file);
-    }
-    // A file that is mounted into a container is always busy.
-    renamePath(temporary, path, ['EBUSY']);
-  } catch (error) {
-    if (existsSync(temporary)) removeFile(temporary);
-    if (!isSystemError(error) || !refusalCodes.includes(error.code ?? '')) throw error;
-    writeInPlace(path, parts);
-  }
-}
-
-const refusalCodes = ['EPERM', 'EACCES', 'EROFS', 'EBUSY', 'EINVAL', 'ENOTSUP', 'ENOSYS', 'EXDEV'];
-
-function writeInPlace(path: string, parts: readonly Part[]): void {
-  const file = retryWhileHeld(() => openSync(path, 'w'), ['EACCES']);
-  writeAndClose(file, parts);
-}
-
-function writeAndClose(file: number, parts: readonly Part[]): void {
-  try {
-    writeParts(file, parts);
-  } finally {
-    closeSync(file);
-  }
-}
-
-function writeParts(file: number, parts: readonly Part[]): void {
-  for (const part of parts)
-    for (const chunk of typeof part === 'string' || part instanceof Uint8Array ? [Buffer.from(part)] : part.chunks())
-      for (let written = 0; written < chunk.length; ) written += writeSync(file, chunk, written);
 }
 
 const charactersPerPrint = 32 * 1024;

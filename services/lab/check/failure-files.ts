@@ -1,6 +1,6 @@
 /** Writes the files of a failure: its scenario, its history, its diagram, and the input of each process. */
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { writeHistory } from '../../../shared/simulation/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/simulation/formats/run-record.ts';
 import { writeScenario } from '../../../shared/simulation/scenario/file/writer.ts';
@@ -11,7 +11,14 @@ import { version } from '../../common/package.ts';
 import { quoteArgument } from '../../common/program/command.ts';
 import { addChecksum, fileKinds, uneditedFile } from '../file-kinds.ts';
 import { adaptCommands } from '../invocation.ts';
-import { type FileKind, locateOutputFolder, type Output, openOutput, ProtectedFile } from '../output.ts';
+import {
+  type FileKind,
+  locateOutputFolder,
+  type Output,
+  openOutput,
+  ProtectedFile,
+  printKeptFiles,
+} from '../output.ts';
 
 /** Paths, relative to the current folder unless the user gave an absolute one. */
 export interface FailureFiles {
@@ -36,8 +43,8 @@ const inputFileName = ({ node, start }: ProcessInput): string =>
 const inputFilePattern = /^input-n\d+(?:-start\d+)?(?:-\d+)?\.jsonl$/;
 
 /**
- * Replaces the files of an earlier failure in the same stage of the assignment. If a file must stay, as an edited
- * `scenario.yaml` must, the new one gets a number: `scenario-2.yaml`.
+ * Replaces the files of an earlier failure in the same stage of the assignment. If `openOutput` refuses a file, such
+ * as an edited `scenario.yaml`, the new one gets a number: `scenario-2.yaml`.
  */
 export function writeFailureFiles(failure: Failure, parent: string, options: FailureOptions = {}): FailureFiles {
   const { realParent = locateOutputFolder(parent, process.cwd()), inputs = [] } = options;
@@ -60,9 +67,11 @@ export function writeFailureFiles(failure: Failure, parent: string, options: Fai
     return openUnlessProtected(numbered, kind) ?? open(name, kind, number + 1);
   }
 
+  const kept: (string | undefined)[] = [];
+
   function write(name: string, kind: FileKind, text: string): string {
     const output = open(name, kind);
-    output.write([text.endsWith('\n') ? text : `${text}\n`]);
+    kept.push(output.writeQuietly([text.endsWith('\n') ? text : `${text}\n`]));
     return output.path;
   }
 
@@ -71,24 +80,37 @@ export function writeFailureFiles(failure: Failure, parent: string, options: Fai
   const note = adaptCommands(`Run this scenario with your program: ${command}`);
   scenarioFile.write([addChecksum(writeScenario(scenario, [note]))]);
 
-  // An earlier failure may have had more processes.
-  for (const name of readdirSync(realFolder))
-    if (inputFilePattern.test(name) && openUnlessProtected(name, fileKinds.nodeInput) !== undefined)
-      removeFile(join(realFolder, name));
-  const inputFiles = failure.inputs.map((input) =>
-    write(inputFileName(input), fileKinds.nodeInput, input.lines.join('\n')),
-  );
+  /** An earlier failure may have had more processes. */
+  function removeOtherInputs(current: readonly string[]): void {
+    for (const name of readdirSync(realFolder)) {
+      if (!inputFilePattern.test(name) || current.some((path) => basename(path) === name)) continue;
+      const output = openUnlessProtected(name, fileKinds.nodeInput);
+      if (output === undefined) continue;
+      // This keeps the content if it has been edited.
+      kept.push(output.writeQuietly([]));
+      removeFile(output.realPath);
+    }
+  }
+
   const record = scenarioRunRecord(
     run,
     { expectations: [] },
     { release: version, runtime: 'simulator', seed: scenario.seed },
   );
-  return {
-    folder,
-    scenario: scenarioFile.path,
-    history: write('history.jsonl', fileKinds.history, writeHistory({ run: record }, run.history)),
-    diagram: write('diagram.svg', fileKinds.svg, failureDiagramSvg(failure)),
-    inputs: inputFiles,
-    suspectInput: inputFiles[failure.inputs.findLastIndex(({ node }) => node === nodes[0])] ?? inputFiles[0],
-  };
+  try {
+    const inputFiles = failure.inputs.map((input) =>
+      write(inputFileName(input), fileKinds.nodeInput, input.lines.join('\n')),
+    );
+    removeOtherInputs(inputFiles);
+    return {
+      folder,
+      scenario: scenarioFile.path,
+      history: write('history.jsonl', fileKinds.history, writeHistory({ run: record }, run.history)),
+      diagram: write('diagram.svg', fileKinds.svg, failureDiagramSvg(failure)),
+      inputs: inputFiles,
+      suspectInput: inputFiles[failure.inputs.findLastIndex(({ node }) => node === nodes[0])] ?? inputFiles[0],
+    };
+  } finally {
+    printKeptFiles(kept);
+  }
 }

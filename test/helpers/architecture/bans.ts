@@ -26,16 +26,19 @@ const writersOfOwnFiles = [
   'launcher/',
   'runner/real-cluster.ts',
   'spool.ts',
+  'written-files.ts',
 ];
 
 export const bans: readonly Ban[] = [
   {
     appliesTo: (path) =>
       path.startsWith('services/lab/') &&
-      !['output.ts', ...writersOfOwnFiles].some((name) => path.startsWith(`services/lab/${name}`)),
+      !['output.ts', 'replace-file.ts', 'kept-files.ts', ...writersOfOwnFiles].some((name) =>
+        path.startsWith(`services/lab/${name}`),
+      ),
     problem: 'writes a file itself: use openOutput, or add it to writersOfOwnFiles',
     pattern:
-      /\b(?:(?:writeFile|appendFile|copyFile|cp)(?:Sync)?|(?:writev?|f?truncate)Sync|createWriteStream|renamePath)\s*\(/,
+      /\b(?:(?:writeFile|appendFile|copyFile|cp)(?:Sync)?|(?:writev?|f?truncate)Sync|createWriteStream|renamePath|replaceFile|writeInPlace|writeParts)\s*\(/,
   },
   {
     appliesTo: (path) => path !== 'services/web/data/storage/storage.ts',

@@ -74,6 +74,7 @@ export function registerCompose(program: Command): void {
 const envFile: FileKind = {
   noun: 'an env file',
   matches: (start) => Array.from({ length: maxLabMembers }, (_, i) => formatEnvFile(i + 1)).includes(start),
+  matchesOnlyUnedited: true,
 };
 
 function parseImageName(text: string): string {

@@ -33,11 +33,13 @@ async function exported(form: string, from = 'history.jsonl', ...flags: string[]
 }
 
 describe('a history in a file', () => {
-  it('becomes a report, which does not replace one that has a note', async () => {
+  it('becomes a report, and one that has a note is kept', async () => {
     const { code, text } = await exported('--report');
     expect([code, text()]).toEqual([undefined, expect.stringMatching(/<h2>1\. Clocks \(Berkeley\).*<svg/s)]);
     writeFileSync(join(folder, 'to'), text().replace('<footer>', '<p class="own-note">Mine</p><footer>'));
-    expect([(await exported('--report')).code, text()]).toEqual([2, expect.stringContaining('Mine')]);
+    const edited = text();
+    expect((await exported('--report')).code).toBeUndefined();
+    expect([text().includes('Mine'), readFileSync(join(folder, 'to-old'), 'utf8')]).toEqual([false, edited]);
   });
 
   it('becomes a report that says if events or the commands are missing', async () => {
