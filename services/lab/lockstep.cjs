@@ -49,11 +49,23 @@ function runProgram() {
   require(main);
 }
 
-var withDocker = '. With Docker alone: docker compose run --rm lockstep ' + (process.argv.slice(2).join(' ') || 'help');
+/** The container sees none of the user's files or programs, and can neither start a cluster nor reach Docker. */
+function suggestDocker(words) {
+  var needsHost = /^(new|check|grade|sockets|up|agent|compose)$/i.test(words[0]) || words.slice(1).some(isOnHost);
+  return needsHost ? '' : '. With Docker alone: docker compose run --rm lockstep ' + (words.join(' ') || 'help');
+}
+
+function isOnHost(word) {
+  return /^--(program(=.*)?)?$/.test(word) || fs.existsSync(word);
+}
 
 if (nodeProblem) exitWithError(nodeProblem);
 else if (!fs.existsSync(main))
   exitWithError('Lockstep was installed from git without being built: install it again without --ignore-scripts');
 else if (!isPacked && !fs.existsSync(path.join(root, 'node_modules', 'commander')))
-  exitWithError('The dependencies of Lockstep are not installed: run npm start once in ' + root + withDocker);
+  exitWithError(
+    'The dependencies of Lockstep are not installed: run npm start once in ' +
+      root +
+      suggestDocker(process.argv.slice(2))
+  );
 else runProgram();

@@ -55,6 +55,15 @@ it('reports missing packages', () => {
   expect(output).toContain('With Docker alone: docker compose run --rm lockstep help');
 });
 
+it.each(['check ./lowest', 'new bully', 'grade ring class', 'run package.json', 'exercise bully -- python3 bully.py'])(
+  'does not suggest a container, which has none of the files, for %s',
+  (line) => {
+    const { stderr } = spawnSync(process.execPath, [...commandOn('26.0.0'), ...line.split(' ')], { encoding: 'utf8' });
+    expect(stderr).toContain('run npm start once');
+    expect(stderr).not.toContain('docker compose');
+  },
+);
+
 it('reports a package that was installed without being built', () => {
   rmSync(join(checkout, 'services/lab/main.ts'));
   expect(start('26.0.0')).toEqual({
