@@ -3,11 +3,16 @@
  * web UI can use it too.
  */
 
-import { describeExactly } from '../../shared/core/text/duration.ts';
 import { builtInFolderOf, builtInWorkloadOf, readBuiltIn } from '../../shared/teaching/assignments/catalogue.ts';
+import {
+  describeRequirement,
+  invariantOfRequirement,
+  listRequirements,
+  type StatedRequirement,
+} from '../../shared/teaching/assignments/requirements.ts';
 import { describeSpecialCases } from '../../shared/teaching/assignments/stages/special-cases.ts';
 import { hasPoints } from '../../shared/teaching/assignments/text.ts';
-import type { Assignment, AssignmentName, MessageLimit, Stage } from '../../shared/teaching/assignments/types.ts';
+import type { Assignment, AssignmentName, Stage } from '../../shared/teaching/assignments/types.ts';
 import { type Language, languages, programNameOf, settings } from './languages.ts';
 
 /** Returns the text of a file in this folder, such as `tasks/bully.md`. */
@@ -72,28 +77,25 @@ export function programOf(
   );
 }
 
-/** The task as Markdown, with the names of the language's library. It does not mention hidden stages. */
+/** The task as Markdown, with the names of the language's library. Of hidden stages, it has only the rules. */
 export function taskOf(assignment: Assignment, language: Language, read: ReadSource): string {
-  const { name, description, workload, winner, task = description } = assignment;
+  const { name, description, workload, task = description } = assignment;
   const stages = assignment.stages.filter(({ isHidden }) => !isHidden);
-  const hasLimits = stages.some(({ rules }) => rules.messages !== undefined);
-  const formatRow = (stage: string, happens: string, limit: string, points: string): string =>
-    `| ${[stage, happens.replaceAll('|', '\\|'), ...(hasLimits ? [limit] : []), ...(hasPoints(stages) ? [points] : [])].join(' | ')} |`;
+  const formatRow = (stage: string, happens: string, points: string): string =>
+    `| ${[stage, happens.replaceAll('|', '\\|'), ...(hasPoints(stages) ? [points] : [])].join(' | ')} |`;
   const body = task.replaceAll(/\r\n?/g, '\n').trim();
   const sections = [
     `${(body.startsWith('# ') ? body : `# ${name}\n\n${body}`).replace(/^# .*/, `$& (${settings[language].title})`)}\n`,
     [
       '## Stages',
       '',
-      ...(winner === 'lowest' ? ['The running node with the lowest id must win.', ''] : []),
-      formatRow('Stage', 'What happens', 'Most messages among n nodes', 'Points'),
-      formatRow('---', '---', '---', '---').replaceAll(' ', ''),
-      ...stages.map((stage) =>
-        formatRow(`\`${stage.name}\``, stage.description, describeLimit(stage.rules.messages), `${stage.points}`),
-      ),
+      formatRow('Stage', 'What happens', 'Points'),
+      formatRow('---', '---', '---').replaceAll(' ', ''),
+      ...stages.map((stage) => formatRow(`\`${stage.name}\``, stage.description, `${stage.points}`)),
       '',
       ...listSpecialCases(stages),
     ].join('\n'),
+    formatRules(assignment),
     read(`tasks/parts/${workload}.md`),
     ...(workload === 'clock'
       ? [read(`tasks/parts/time-of-day-${language === 'python' ? 'python' : 'javascript'}.md`)]
@@ -111,10 +113,24 @@ function listSpecialCases(stages: readonly Stage[]): readonly string[] {
   return items.length === 0 ? [] : ['These special cases are part of a stage too:', '', ...items, ''];
 }
 
-function describeLimit(messages: MessageLimit | undefined): string {
-  if (messages === undefined) return 'no limit';
-  const { limit, per, after } = messages;
-  return `\`${limit}\` for each ${per}${after > 0 ? `, after the first ${describeExactly(after)}` : ''}`;
+/** The forms of one invariant share a row, if the same stages check them. */
+function formatRules(assignment: Assignment): string {
+  const byInvariant = Map.groupBy(listRequirements(assignment), ({ requirement }) =>
+    invariantOfRequirement(requirement),
+  );
+  const rows = [...byInvariant].flatMap(([invariant, forms]) =>
+    [...Map.groupBy(forms, describeScope)].map(([scope, same]) => {
+      const texts = same.map(({ requirement }) => describeRequirement(requirement));
+      return `| \`${invariant}\` | ${scope}${texts.join(' ')} |`;
+    }),
+  );
+  return ['## What the stages check', '', '| Property | Meaning |', '|---|---|', ...rows, ''].join('\n');
+}
+
+function describeScope({ onlyIn, isHiddenRule }: StatedRequirement): string {
+  if (onlyIn === undefined) return '';
+  const places = [...onlyIn.map((name) => `\`${name}\``), ...(isHiddenRule ? ['hidden stages'] : [])];
+  return `Only in ${new Intl.ListFormat('en-GB').format(places)}: `;
 }
 
 /** The tasks are written with the names of the Python library. This function translates one piece of inline code. */

@@ -11,7 +11,7 @@ export interface Format {
 
 export const historyFormat = { id: 'lockstep-history', noun: 'history', version: 7 } as const satisfies Format;
 export const scenarioFormat = { id: 'lockstep', noun: 'scenario', version: 7 } as const satisfies Format;
-export const assignmentFormat = { id: 'lockstep-assignment', noun: 'assignment', version: 3 } as const satisfies Format;
+export const assignmentFormat = { id: 'lockstep-assignment', noun: 'assignment', version: 4 } as const satisfies Format;
 export const savedRunFormat = { id: 'lockstep-run', noun: 'run', version: 5 } as const satisfies Format;
 export const savedWorkFormat = { id: 'lockstep-work', noun: 'zip file', version: 3 } as const satisfies Format;
 /** What the zip file of saved work has beside its programs and their libraries. */

@@ -7,7 +7,10 @@ import { assignmentFormat } from '../../simulation/formats/version.ts';
 import { mainFileName, versionKey } from './folder/fields.ts';
 import { readAssignmentFolder } from './folder/reader.ts';
 import { formatAssignmentFile } from './folder/writer.ts';
+import type { AssignmentInvariant } from './invariants.ts';
+import { hasInvariant } from './requirements.ts';
 import { type BuiltInStage, builtInStages } from './stages/built-in.ts';
+import { checksByInvariant } from './stages/checks.ts';
 import type { Assignment, AssignmentName } from './types.ts';
 
 const descriptions: Readonly<Record<AssignmentName, string>> = {
@@ -35,13 +38,16 @@ export const builtInWorkloadOf = (name: AssignmentName): Workload | undefined =>
 
 export function builtInFolderOf(name: AssignmentName, { task, skeletons = [] }: Texts): ReadonlyMap<string, string> {
   const stages = stagesOf(name);
-  const { workload, winner } = stages[0]?.[1] ?? {};
+  const first = stages[0]?.[1] as BuiltInStage;
+  const { workload, winner } = first;
+  const invariants = Object.keys(checksByInvariant[workload]) as AssignmentInvariant[];
   const main = formatAssignmentFile({
     [versionKey]: assignmentFormat.version,
     name,
     description: descriptions[name],
     workload,
     ...(workload === 'election' && { winner }),
+    check: invariants.filter((invariant) => stages.every(([, stage]) => hasInvariant(stage, winner, invariant))),
     ...(task !== undefined && { task: taskFileName }),
     skeletons: skeletons.map((skeleton) => skeleton.name),
     stages: stages.map(([fullName, { name: stage, replaces, seeds }]) => ({

@@ -7,7 +7,7 @@ import type { Duration, TrueTime } from '../../core/time.ts';
 import type { Exchange, Workload } from '../../runtime/program/protocol.ts';
 import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
 import type { ProgramRun } from '../../simulation/simulator/run-program.ts';
-import type { AssignmentInvariant } from './invariants.ts';
+import type { AssignmentInvariant, RuleName } from './invariants.ts';
 
 /** The built-in assignments. */
 export const assignmentNames = [
@@ -33,12 +33,16 @@ export interface Assignment {
   readonly description: string;
   readonly workload: Workload;
   readonly winner?: Winner | undefined;
-  /** The task as Markdown, without the table of stages and the reference of the library. */
+  /** The task as Markdown, without the tables of stages and rules, and the reference of the library. */
   readonly task?: string | undefined;
   /** At most one for each language, which the extension of its name gives. */
   readonly skeletons: readonly { readonly name: string; readonly text: string }[];
   readonly stages: readonly Stage[];
+  /** What a hidden stage requires, and some visible stage does not. The instructions state it. */
+  readonly hiddenRules: readonly Requirement[];
 }
+
+export type Requirement = RuleName | MessageLimit;
 
 /** Which running node must win an election. */
 export type Winner = 'highest' | 'lowest' | 'any';

@@ -1,9 +1,10 @@
-lockstep-assignment: 3
+lockstep-assignment: 4
 name: chang-roberts
 description: Elect the lowest running node, with the ring algorithm of Chang and Roberts.
 workload: election
 # Messages travel towards higher ids. If the lowest id wins, that is the worst order of the ring.
 winner: lowest
+check: [election.agreement, election.lowest, election.termination, election.causality, ring.round]
 task: task.md
 stages:
   - built-in: ring/start
@@ -13,7 +14,7 @@ stages:
     seeds: 6
     scenario: {}
     vary: { nodes: 3..8, delay: 5ms..15ms }
-    check: [election.lowest, ring.round, ring.neighbours]
+    check: [ring.neighbours]
     messages: n(n + 1)/2 + n
   - name: one-initiator
     description: One node starts an election. At first it is the successor of the winner, which is the worst choice.
@@ -25,7 +26,7 @@ stages:
         - 12s elect n2
         - 24s elect $anyone
     vary: { nodes: 3..8, delay: 5ms..15ms, anyone: node }
-    check: [election.lowest, ring.round, ring.neighbours]
+    check: [ring.neighbours]
     messages: { limit: 3n - 1, per: election, after: 12s }
   - built-in: ring/one-notices
   - built-in: ring/leader-dies

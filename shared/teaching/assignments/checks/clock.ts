@@ -99,8 +99,6 @@ export const checkPrecisionFor =
     return undefined;
   };
 
-export const checkPrecision = checkPrecisionFor('range');
-
 interface Target {
   /** The range of acceptable errors, given the errors of all uncorrected clocks in id order. */
   readonly range: (raw: readonly number[]) => readonly [number, number];

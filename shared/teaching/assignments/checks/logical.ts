@@ -74,7 +74,7 @@ function findWrongAnswer(step: TimedExchange, hasReports: boolean): readonly [fo
       ];
 }
 
-const checkEvents: Check = ({ steps }) => {
+export const checkEvents: Check = ({ steps }) => {
   const hasReports = steps.some((step) => reportsOf(step).length > 0);
   for (const step of steps) {
     const wrong = findWrongAnswer(step, hasReports);
@@ -239,7 +239,7 @@ const checkTimestamps =
  * The libraries copy a vector when it is sent or reported. So only a timestamp that the program keeps can show that it
  * shares its vector.
  */
-const checkRecall: Check = (observed) => {
+export const checkRecall: Check = (observed) => {
   const locals = reportedSteps(observed, ['local']);
   for (const recall of reportedSteps(observed, ['recall'])) {
     const local = locals.findLast(({ node, index }) => node === recall.node && index < recall.index);
@@ -262,5 +262,5 @@ const checkRecall: Check = (observed) => {
   return undefined;
 };
 
-export const lamportChecks: readonly Check[] = [checkEvents, checkTimestamps(lamport), checkRecall];
-export const vectorChecks: readonly Check[] = [checkEvents, checkTimestamps(vector), checkRecall];
+export const checkLamport = checkTimestamps(lamport);
+export const checkVector = checkTimestamps(vector);

@@ -17,14 +17,18 @@ import {
   scalar,
 } from '../../../simulation/scenario/file/values.ts';
 import { evaluateFormula, formulaSyntax } from '../formula.ts';
-import type { AssignmentInvariant } from '../invariants.ts';
+import { type AssignmentInvariant, ruleNames } from '../invariants.ts';
 import { assignmentLimits } from '../limits.ts';
 import { builtInStages } from '../stages/built-in.ts';
 import { checksByInvariant } from '../stages/checks.ts';
-import type { MessageLimit, Range, Variable } from '../types.ts';
+import type { MessageLimit, Range, Requirement, Variable } from '../types.ts';
 
 export const mainFileName = 'assignment.yaml';
 export const versionKey = assignmentFormat.id;
+export const hiddenRulesKey = 'hidden-rules';
+
+/** From version 4 on, `check` and `winner` above the stages apply to every stage, and a students' copy has all rules. */
+export const hasCommonRules = (version: number): boolean => version >= 4;
 
 const namePattern = /^[A-Za-z0-9][\w-]{0,39}$/;
 const name = scalar(
@@ -183,6 +187,11 @@ const invariant = choice([
   ...new Set(Object.values(checksByInvariant).flatMap((checks) => Object.keys(checks) as AssignmentInvariant[])),
 ]);
 
+const invariants = anyForm<readonly AssignmentInvariant[]>({
+  scalar: invariant.transform((one) => [one]),
+  list: list(invariant, 'a list of invariants'),
+});
+
 const stage = mapping({
   name: name
     .optional()
@@ -205,12 +214,7 @@ const stage = mapping({
     .optional()
     .describe('A scenario file in this folder, or its fields. `$name` stands for a variable of `vary`.'),
   vary: vary.optional().describe('What each seed draws. Every other key defines a variable.'),
-  check: anyForm<readonly AssignmentInvariant[]>({
-    scalar: invariant.transform((one) => [one]),
-    list: list(invariant, 'a list of invariants'),
-  })
-    .optional()
-    .describe('The invariants to check. A built-in stage checks them in addition to its own.'),
+  check: invariants.optional().describe('More invariants, which only this stage checks.'),
   messages: messages
     .optional()
     .describe(
@@ -226,7 +230,8 @@ export const assignmentFileSchema = mapping({
   workload: choice(workloads).describe('The part of a node that the student’s program is.'),
   winner: choice(['highest', 'lowest', 'any'])
     .optional()
-    .describe('Which running node must win an election. Default: any, but highest in the stages of bully and ring.'),
+    .describe('Which running node must win an election. Default: any.'),
+  check: invariants.optional().describe('The invariants that every stage checks. Default: those of the workload.'),
   task: task.optional().describe('The instructions: a Markdown file in this folder, or the text itself.'),
   skeletons: list(fileName(['py', 'mjs', 'mts']), 'a list of files, such as [lab.py, lab.mjs]')
     .default([])
@@ -234,5 +239,10 @@ export const assignmentFileSchema = mapping({
   stages: list(stage, 'a list of stages, each after a dash and a space').describe(
     'In the order in which they are checked. At least one is not hidden.',
   ),
+  [hiddenRulesKey]: list(anyForm<Requirement>({ scalar: choice(ruleNames), mapping: messageLimit }), 'a list of rules')
+    .optional()
+    .describe(
+      'Lockstep writes this into the students’ copy, so that the instructions can state the rules of hidden stages.',
+    ),
 });
 export type AssignmentFields = z.output<typeof assignmentFileSchema>;

@@ -14,10 +14,20 @@ import {
   withField,
 } from '../../../simulation/scenario/file/values.ts';
 import { assignmentLimits, fileTooLarge } from '../limits.ts';
+import { findHiddenRules } from '../requirements.ts';
 import type { Assignment, Stage } from '../types.ts';
-import { type AssignmentFields, assignmentFileSchema, isFileName, mainFileName, withoutLeadingDot } from './fields.ts';
-import { type Folder, readStage } from './stage.ts';
-import { findEmptyHidden, findWarnings } from './warnings.ts';
+import {
+  type AssignmentFields,
+  assignmentFileSchema,
+  hasCommonRules,
+  hiddenRulesKey,
+  isFileName,
+  mainFileName,
+  versionKey,
+  withoutLeadingDot,
+} from './fields.ts';
+import { checkInvariants, type Folder, readStage } from './stage.ts';
+import { findEmptyHidden, findUnstatedRules, findWarnings } from './warnings.ts';
 
 /** A `Map` from the names of files to their text or their bytes will do. `refused` says why a file that exists is not read. */
 export interface FolderFiles {
@@ -29,6 +39,8 @@ export type FolderResult =
   | {
       readonly ok: true;
       readonly assignment: Assignment;
+      /** The version of the format. */
+      readonly version: number;
       readonly files: ReadonlyMap<string, string>;
       /** What is valid, but probably not meant, in the form of mistakes. */
       readonly warnings: readonly string[];
@@ -99,7 +111,11 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
   const { name, workload, winner, task } = fields;
   if (winner !== undefined && workload !== 'election')
     report(['winner'], `found a winner for the workload ${workload}, expected one only for election`);
-  const assignment = {
+  for (const key of ['check', hiddenRulesKey] as const)
+    if (fields[key] !== undefined && !hasCommonRules(fields[versionKey]))
+      report([key], `outside a stage, this key needs "${versionKey}: ${assignmentFormat.version}"`);
+  checkInvariants(fields.check ?? [], workload, winner ?? 'any', report);
+  const parts = {
     name,
     description: fields.description ?? `The assignment ${name}.`,
     workload,
@@ -121,8 +137,17 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
   const errors = [...(mistakes.length > 0 ? [source.describe(mistakes)] : []), ...otherErrors];
   if (errors.length > 0) return { ok: false, error: errors.join('\n') };
   used.delete(main);
-  const warnings = findWarnings(source, task, assignment.task).map((each) => source.describe([withField(each)]));
-  return { ok: true, assignment, files: new Map([[mainFileName, mainText], ...used]), warnings };
+  const assignment = { ...parts, hiddenRules: findHiddenRules(parts.stages, fields[hiddenRulesKey] ?? []) };
+  const warnings = [...findWarnings(source, task, assignment.task), ...findUnstatedRules(fields, assignment)].map(
+    (each) => source.describe([withField(each)]),
+  );
+  return {
+    ok: true,
+    assignment,
+    version: fields[versionKey],
+    files: new Map([[mainFileName, mainText], ...used]),
+    warnings,
+  };
 }
 
 function readFields(value: unknown): AssignmentFields | { readonly mistakes: readonly Mistake[] } {

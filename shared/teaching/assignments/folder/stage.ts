@@ -18,12 +18,13 @@ import { quietPeriodsOf } from '../checks/periods.ts';
 import { evaluateFormula } from '../formula.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
 import { assignmentLimits } from '../limits.ts';
-import { builtInStages } from '../stages/built-in.ts';
+import { hasInvariant } from '../requirements.ts';
+import { type BuiltInStage, builtInStages } from '../stages/built-in.ts';
 import { checksByInvariant } from '../stages/checks.ts';
 import { idsUpTo, type Setup } from '../stages/stage.ts';
 import { findTemplateMistakes, usesOf } from '../stages/template.ts';
-import type { MessageLimit, ScenarioTemplate, Stage, Variable, Winner } from '../types.ts';
-import { type AssignmentFields, type StageFields, versionKey } from './fields.ts';
+import type { MessageLimit, ScenarioTemplate, Stage, StageRules, Variable, Winner } from '../types.ts';
+import { type AssignmentFields, hasCommonRules, type StageFields, versionKey } from './fields.ts';
 
 export interface Folder {
   /** Reports a mistake in the main file. */
@@ -55,10 +56,11 @@ type Report = (key: Path, message: string) => undefined;
 
 export function readStage(
   fields: StageFields,
-  { [versionKey]: version, workload, winner: namedWinner }: AssignmentFields,
+  assignment: AssignmentFields,
   path: Path,
   folder: Folder,
 ): Stage | undefined {
+  const { [versionKey]: version, workload } = assignment;
   const report: Report = (key, message) => folder.report([...path, ...key], message);
   const { 'built-in': builtInName, scenario, points, hidden: isHidden, messages } = fields;
   if ((builtInName === undefined) === (scenario === undefined))
@@ -69,9 +71,10 @@ export function readStage(
   const builtIn = builtInStages.get(builtInName ?? '');
   const name = fields.name ?? builtIn?.name;
   if (name === undefined) return report([], 'found a stage without a name, expected a line such as "name: split"');
-  const winner = namedWinner ?? builtIn?.winner ?? 'any';
-  const invariants = fields.check ?? (builtIn === undefined ? defaultInvariants[workload] : []);
-  checkInvariants(invariants, workload, winner, report);
+  const { winner, invariants } = hasCommonRules(version)
+    ? readRules(fields, assignment, builtIn)
+    : readEarlierRules(fields, assignment, builtIn);
+  checkInvariants(fields.check ?? [], workload, winner, report);
   if (builtIn === undefined && invariants.length === 0)
     report(
       ['check'],
@@ -86,20 +89,21 @@ export function readStage(
     if (builtIn.workload !== workload)
       report(['built-in'], `found a stage for the workload ${builtIn.workload}, expected one for ${workload}`);
     else if (winner === 'any' && builtIn.winner !== 'any')
-      report(['built-in'], `${builtInName} needs the winner highest or lowest, but the winner is any`);
+      report(
+        ['built-in'],
+        `${builtInName} needs the winner highest or lowest, but the winner is any: write "winner: highest" above the stages`,
+      );
     if (fields.vary !== undefined)
       report(['vary'], 'a built-in stage draws its own runs: remove vary, or use a scenario');
     const exact = invariants.find(isExactTime);
     if (exact !== undefined)
       report(['check'], `${exact} needs a scenario: the built-in stages of cristian and berkeley check their own time`);
     checkFormula(messages, idsUpTo(5).slice(1), report);
-    // Version 1 checks `election.causality` in the stages of `election` without being asked.
-    const implied = version < 2 && builtInName?.startsWith('election/') ? (['election.causality'] as const) : [];
     return {
       ...common,
       description: fields.description ?? builtIn.description,
       seeds: fields.seeds ?? builtIn.seeds,
-      rules: { ...rules, source: builtInName ?? '', invariants: [...implied, ...invariants] },
+      rules: { ...rules, source: builtInName ?? '' },
     };
   }
 
@@ -124,7 +128,25 @@ export function readStage(
   return { ...common, description, seeds: fields.seeds ?? defaultSeeds, rules: { ...rules, source: template } };
 }
 
-function checkInvariants(
+type Rules = Pick<StageRules, 'winner' | 'invariants'>;
+
+/** A built-in stage that has one of the assignment's invariants keeps its own form of it. */
+function readRules({ check: own = [] }: StageFields, assignment: AssignmentFields, builtIn?: BuiltInStage): Rules {
+  const { workload, winner = 'any', check = defaultInvariants[workload] } = assignment;
+  const common = check.filter((name) => builtIn === undefined || !hasInvariant(builtIn, winner, name));
+  return { winner, invariants: [...new Set([...common, ...own])] };
+}
+
+/** Up to version 3, only a scenario has the default invariants, and its `check` replaces them. */
+function readEarlierRules(fields: StageFields, assignment: AssignmentFields, builtIn?: BuiltInStage): Rules {
+  const { [versionKey]: version, workload, winner = builtIn?.winner ?? 'any' } = assignment;
+  if (builtIn === undefined) return { winner, invariants: fields.check ?? defaultInvariants[workload] };
+  // Version 1 checks `election.causality` in the stages of `election` without being asked.
+  const implied = version < 2 && fields['built-in']?.startsWith('election/') ? (['election.causality'] as const) : [];
+  return { winner, invariants: [...implied, ...(fields.check ?? [])] };
+}
+
+export function checkInvariants(
   invariants: readonly AssignmentInvariant[],
   workload: Workload,
   winner: Winner,
@@ -136,7 +158,10 @@ function checkInvariants(
     if (!allowed.includes(name))
       report(['check', i], mismatch(name, `an invariant of ${workload}: ${listChoices(allowed)}`));
     else if (rank !== undefined && rank !== winner)
-      report(['check', i], `found ${name}, but the winner is ${winner}: write "winner: ${rank}" above the stages`);
+      report(
+        ['check', i],
+        `found ${name}, but the winner is ${winner}: write "winner: ${rank}" above the stages${winner === 'any' ? '' : `, or check election.${winner}`}`,
+      );
     else if (name.startsWith('bully.') && winner === 'any')
       report(['check', i], `${name} needs a line "winner: highest" or "winner: lowest" above the stages`);
   }

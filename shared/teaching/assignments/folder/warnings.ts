@@ -1,7 +1,9 @@
 /** Finds what a lecturer has probably not meant. Earlier releases accepted all of it, so none of it is a mistake. */
 import type { Source } from '../../../simulation/scenario/file/source.ts';
 import { foldKey, isMapping, type Mistake, quote } from '../../../simulation/scenario/file/values.ts';
-import { isFileName } from './fields.ts';
+import { invariantOfRequirement } from '../requirements.ts';
+import type { Assignment } from '../types.ts';
+import { type AssignmentFields, hasCommonRules, isFileName, versionKey } from './fields.ts';
 
 const fieldOf = (value: unknown, key: string): unknown =>
   Object.entries(isMapping(value) ? value : {}).find(([typed]) => foldKey(typed) === key)?.[1];
@@ -36,4 +38,16 @@ export function findWarnings({ value, text }: Source, typed = '', task = ''): re
       message: `students do not get the picture ${quote(picture)}. Put it on the web, and give its URL`,
     });
   return warnings;
+}
+
+/** The students' copy of an earlier version must not change, because the keys of their drafts depend on it. */
+export function findUnstatedRules(
+  fields: AssignmentFields,
+  { hiddenRules, task = '' }: Assignment,
+): readonly Mistake[] {
+  const version = fields[versionKey];
+  const names = [...new Set(hiddenRules.map(invariantOfRequirement))].filter((name) => !task.includes(name));
+  if (hasCommonRules(version) || names.length === 0) return [];
+  const message = `in version ${version}, the students' copy does not say that a hidden stage checks ${names.join(', ')}. Name and explain each in your task, or use version 4, which can change marks`;
+  return [{ path: [versionKey], message }];
 }

@@ -2,7 +2,9 @@
 import { Document, visit } from 'yaml';
 import { parseSource } from '../../../simulation/scenario/file/source.ts';
 import { foldKey } from '../../../simulation/scenario/file/values.ts';
-import { mainFileName } from './fields.ts';
+import { formatExact } from '../../../simulation/scenario/text.ts';
+import type { Requirement } from '../types.ts';
+import { hasCommonRules, hiddenRulesKey, mainFileName } from './fields.ts';
 import { type FolderFiles, type FolderResult, readAssignmentFolder } from './reader.ts';
 
 export function formatAssignmentFile(value: object): string {
@@ -15,20 +17,27 @@ export function formatAssignmentFile(value: object): string {
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
 }
 
+const toField = (rule: Requirement): unknown =>
+  typeof rule === 'string' ? rule : { ...rule, after: formatExact(rule.after) };
+
 /**
- * The folder without its hidden stages, and without the files that only they name. The main file is written again,
- * because a comment or a YAML anchor could give a hidden stage away. The folder must have no mistake. Throws if
- * the copy is beyond the limits of a folder.
+ * The folder without its hidden stages, and without the files that only they name. It keeps their rules. The main file
+ * is written again, because a comment or a YAML anchor could give a hidden stage away. The folder must have no mistake.
+ * Throws if the copy is beyond the limits of a folder.
  */
 export function studentsCopyOf(files: FolderFiles): ReadonlyMap<string, string> {
   const whole = readAssignmentFolder(files);
   if (!whole.ok) throw new Error(whole.error);
   const source = parseSource(whole.files.get(mainFileName) ?? '', mainFileName, 'assignment');
-  const fields = Object.entries(source.ok ? (source.value as object) : {}).map(([key, value]) => [
+  const fields = Object.entries(source.ok ? (source.value as object) : {}).map(([key, value]): [string, unknown] => [
     key,
     foldKey(key) === 'stages' ? (value as unknown[]).filter((_, i) => !whole.assignment.stages[i]?.isHidden) : value,
   ]);
-  const value = Object.fromEntries(fields);
+  const hiddenRules = hasCommonRules(whole.version) ? whole.assignment.hiddenRules.map(toField) : [];
+  const value = {
+    ...Object.fromEntries(fields.filter(([key]) => foldKey(key) !== foldKey(hiddenRulesKey))),
+    ...(hiddenRules.length > 0 && { [hiddenRulesKey]: hiddenRules }),
+  };
   const read = (text: string): FolderResult => readAssignmentFolder(new Map([...whole.files, [mainFileName, text]]));
   const expanded = read(formatAssignmentFile(value));
   // Without its aliases, the file may be too large. The library gives the anchors new names.

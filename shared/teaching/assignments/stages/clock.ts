@@ -5,9 +5,8 @@ import { microseconds, milliseconds, none, seconds, sum } from '../../../core/ti
 import { uniformDelay } from '../../../runtime/faults/delay.ts';
 import type { ScenarioNode, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
 import { sendsOf } from '../checks/check.ts';
-import { type ClockTarget, checkPrecisionFor, checkValidity, convergenceTime } from '../checks/clock.ts';
-import { checkRoundTrip } from '../checks/clock-algorithm.ts';
-import { checkBound } from '../checks/clock-bound.ts';
+import { convergenceTime } from '../checks/clock.ts';
+import { type BuiltInTarget, bound, precision, roundTrip, validity } from './rules.ts';
 import { crash, createNode, type DrawContext, drawTime, type Setup, type StagePlan, shuffle } from './stage.ts';
 
 /**
@@ -110,12 +109,11 @@ function addReturn({ rehearse }: DrawContext, setup: Setup): Setup {
   return poll && rival ? returnAt(setup.span + rival.at - poll.at) : planned;
 }
 
-export function clockStages(target: ClockTarget): readonly StagePlan[] {
-  const checkPrecision = checkPrecisionFor(target);
-  const checks = [checkBound, checkPrecision, checkValidity(target)];
+export function clockStages(target: BuiltInTarget): readonly StagePlan[] {
+  const checks = [bound, precision(target), validity(target)];
   // After a fault, the common time depends on which clocks took part.
-  const checksWithFaults = [checkBound, checkPrecision, checkValidity('range')];
-  const algorithmChecks = target === 'range' ? [] : [checkRoundTrip];
+  const checksWithFaults = [bound, precision(target), validity('range')];
+  const algorithmChecks = target === 'range' ? [] : [roundTrip];
   const isBerkeley = target === 'average';
   /** Any three consecutive seeds of Berkeley have both kinds of offsets. */
   const drawOffsets = (context: DrawContext, count: number, drift = 0): readonly ScenarioNode[] =>

@@ -8,27 +8,25 @@ import { pick, type Random, randomInteger } from '../../../core/random.ts';
 import { type Duration, microseconds, milliseconds, minus, none, seconds, sum } from '../../../core/time.ts';
 import { constantDelay } from '../../../runtime/faults/delay.ts';
 import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
-import type { Check } from '../checks/check.ts';
-import {
-  checkAgreement,
-  checkNeighbours,
-  checkNoEarlyWinner,
-  checkRingCost,
-  checkTermination,
-  checkTerminationAfterFaults,
-  type Elections,
-  electionTime,
-} from '../checks/election.ts';
-import {
-  checkDecisions,
-  checkLosersTakePart,
-  checkRound,
-  checkWinnerIsHeard,
-  checkWinnerTells,
-} from '../checks/election-algorithm.ts';
+import { type Elections, electionTime } from '../checks/election.ts';
 import { endOf } from '../checks/periods.ts';
 import { fromWeakest } from '../checks/winner.ts';
 import { nameOf } from '../text.ts';
+import {
+  agreement,
+  decisions,
+  type ElectionRule,
+  losersTakePart,
+  neighbours,
+  noEarlyWinner,
+  type Rule,
+  ringCost,
+  round,
+  termination,
+  terminationAfterFaults,
+  winnerIsHeard,
+  winnerTells,
+} from './rules.ts';
 import {
   crash,
   type DrawContext,
@@ -212,29 +210,25 @@ function commonStages(findLeader: FindLeader, rules: Rules, detectorRules = rule
 }
 
 const strongestWins =
-  (...ownChecks: readonly ((which: Elections) => Check)[]): Rules =>
+  (...ownRules: readonly ElectionRule[]): Rules =>
   (which) => ({
-    checks: [
-      checkAgreement,
-      checkNoEarlyWinner(which),
-      which === 'first' ? checkTermination : checkTerminationAfterFaults,
-    ],
-    algorithmChecks: [checkWinnerIsHeard, checkDecisions, ...ownChecks].map((check) => check(which)),
+    checks: [agreement, noEarlyWinner(which), which === 'first' ? termination : terminationAfterFaults],
+    algorithmChecks: [winnerIsHeard, decisions, ...ownRules].map((rule) => rule(which)),
   });
-const bullyRules = strongestWins(checkWinnerTells);
-const ringRules = strongestWins(checkRound);
+const bullyRules = strongestWins(winnerTells);
+const ringRules = strongestWins(round);
 
-const messagesStage = (description: string, rules: Rules, checks: readonly Check[]): StagePlan => ({
+const messagesStage = (description: string, rules: Rules, checks: readonly Rule[]): StagePlan => ({
   name: 'messages',
   description,
   seeds: 2,
   ...rules('later'),
-  checks: [checkAgreement, checkNoEarlyWinner('later'), checkTermination, ...checks],
+  checks: [agreement, noEarlyWinner('later'), termination, ...checks],
   draw: (context) => drawOneNotices(context, strongestNode, 'none', context.cycle(['middle', 'weakest'])),
 });
 
 export const bullyStages: readonly StagePlan[] = [
-  ...commonStages(strongestNode, bullyRules, strongestWins(checkWinnerTells, checkLosersTakePart)),
+  ...commonStages(strongestNode, bullyRules, strongestWins(winnerTells, losersTakePart)),
   messagesStage('One node starts an election, and the winner itself must tell every node.', bullyRules, []),
   {
     name: 'successor-dies',
@@ -250,11 +244,11 @@ export const ringStages: readonly StagePlan[] = [
   messagesStage(
     'One node starts an election. Messages must go round the ring, and there may be at most 2n(n + 1).',
     ringRules,
-    [checkNeighbours, checkRingCost],
+    [neighbours, ringCost],
   ),
 ];
 
 export const electionStages: readonly StagePlan[] = commonStages(rehearsedLeader, () => ({
-  checks: [checkAgreement],
+  checks: [agreement],
   algorithmChecks: [],
 }));

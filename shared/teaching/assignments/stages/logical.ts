@@ -7,9 +7,8 @@ import type { Random } from '../../../core/random.ts';
 import { microseconds, milliseconds, none, seconds } from '../../../core/time.ts';
 import { uniformDelay } from '../../../runtime/faults/delay.ts';
 import type { LogicalRequest, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
-import type { Check } from '../checks/check.ts';
-import { lamportChecks, vectorChecks } from '../checks/logical.ts';
 import { nameOf } from '../text.ts';
+import { lamportRules, type Rule, vectorRules } from './rules.ts';
 import {
   crash,
   createNode,
@@ -138,7 +137,7 @@ function drawRecall({ random, cycle }: DrawContext): Setup {
 }
 
 const stagesWith = (
-  checks: readonly Check[],
+  checks: readonly Rule[],
   plans: readonly Omit<StagePlan, 'checks' | 'algorithmChecks'>[],
 ): readonly StagePlan[] => plans.map((plan) => ({ ...plan, checks, algorithmChecks: [] }));
 
@@ -159,8 +158,8 @@ const common = [
   },
 ];
 
-export const lamportStages = stagesWith(lamportChecks, common);
-export const vectorStages = stagesWith(vectorChecks, [
+export const lamportStages = stagesWith(lamportRules, common);
+export const vectorStages = stagesWith(vectorRules, [
   ...common,
   {
     name: 'recall',

@@ -8,17 +8,11 @@ import { pick, type Random } from '../../../core/random.ts';
 import { type Duration, microseconds, milliseconds, seconds, sum } from '../../../core/time.ts';
 import { constantDelay, uniformDelay } from '../../../runtime/faults/delay.ts';
 import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
-import type { Check } from '../checks/check.ts';
-import { checkEntryCost, checkExclusion, checkProgress, recoveryTime, waitLimit } from '../checks/mutex.ts';
-import {
-  checkDeferral,
-  checkHandover,
-  checkOwnPermission,
-  checkPermission,
-  findTimedEntry,
-} from '../checks/mutex-algorithm.ts';
+import { recoveryTime, waitLimit } from '../checks/mutex.ts';
+import { findTimedEntry } from '../checks/mutex-algorithm.ts';
 import { endOf } from '../checks/periods.ts';
 import { nameOf } from '../text.ts';
+import { deferral, entryCost, exclusion, handover, permission, progress, type Rule } from './rules.ts';
 import {
   crash,
   type DrawContext,
@@ -169,9 +163,9 @@ function aimPause({ rehearse }: DrawContext, setup: Setup): Setup {
   return { ...setup, timeline: [...setup.timeline, pause].toSorted((a, b) => a.at - b.at), span };
 }
 
-const checks = [checkExclusion, checkProgress];
+const checks = [exclusion, progress];
 
-const basicStages = (algorithmChecks: readonly Check[]): readonly StagePlan[] => [
+const basicStages = (algorithmChecks: readonly Rule[]): readonly StagePlan[] => [
   {
     name: 'alone',
     description: 'One node at a time wants to enter.',
@@ -190,7 +184,7 @@ const basicStages = (algorithmChecks: readonly Check[]): readonly StagePlan[] =>
   },
 ];
 
-const hardStages = (algorithmChecks: readonly Check[]): readonly StagePlan[] => [
+const hardStages = (algorithmChecks: readonly Rule[]): readonly StagePlan[] => [
   {
     name: 'busy',
     description: 'Every node wants to enter again as soon as it has left, and each must get its turn.',
@@ -211,9 +205,9 @@ const hardStages = (algorithmChecks: readonly Check[]): readonly StagePlan[] => 
 ];
 
 /** No node crashes in these stages, because a token or a coordinator would be lost with it. */
-export const mutexStages: readonly StagePlan[] = [...basicStages([checkHandover]), ...hardStages([checkHandover])];
+export const mutexStages: readonly StagePlan[] = [...basicStages([handover]), ...hardStages([handover])];
 
-const asksEveryNode = [checkPermission, checkOwnPermission, checkDeferral];
+const asksEveryNode = [...permission, deferral];
 
 export const ricartAgrawalaStages: readonly StagePlan[] = [
   ...basicStages(asksEveryNode),
@@ -221,7 +215,7 @@ export const ricartAgrawalaStages: readonly StagePlan[] = [
     name: 'messages',
     description: 'A node needs the permission of every other node, and a request may cost at most 2(n − 1) messages.',
     seeds: 2,
-    checks: [...checks, checkEntryCost],
+    checks: [...checks, entryCost],
     algorithmChecks: asksEveryNode,
     draw: ({ random, cycle }) => drawCrowd(random, cycle([4, 3])),
   },

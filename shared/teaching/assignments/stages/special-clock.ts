@@ -1,16 +1,17 @@
 /** The special cases of the clock stages. In the ordinary runs, clocks do not drift while a node is down. */
 import { microseconds, sum } from '../../../core/time.ts';
 import { adjusts } from '../checks/adjustment-hints.ts';
-import { type ClockTarget, checkPrecisionFor, checkValidity, convergenceTime } from '../checks/clock.ts';
+import { convergenceTime } from '../checks/clock.ts';
 import { base, drawClocks, driftTime, maxDrift } from './clock.ts';
+import { type BuiltInTarget, precision, validity } from './rules.ts';
 import { crash, createNode, drawTime, type SpecialCase } from './stage.ts';
 
-const rulesFor = (target: ClockTarget): Pick<SpecialCase, 'checks' | 'algorithmChecks'> => ({
-  checks: [checkPrecisionFor(target), checkValidity('range')],
+const rulesFor = (target: BuiltInTarget): Pick<SpecialCase, 'checks' | 'algorithmChecks'> => ({
+  checks: [precision(target), validity('range')],
   algorithmChecks: [],
 });
 
-export const leaderChanges = (target: ClockTarget): SpecialCase => ({
+export const leaderChanges = (target: BuiltInTarget): SpecialCase => ({
   description: 'The clocks drift. The leader crashes, and returns after 70 s.',
   ...rulesFor(target),
   draw(context) {
@@ -25,7 +26,7 @@ export const leaderChanges = (target: ClockTarget): SpecialCase => ({
 });
 
 /** The last reading of the crashed node is far from the common time, so it does harm if it is used again. */
-export const followerDies = (target: ClockTarget): SpecialCase => ({
+export const followerDies = (target: BuiltInTarget): SpecialCase => ({
   description: 'The clocks drift. A follower crashes early, and stays down.',
   ...rulesFor(target),
   draw(context) {

@@ -1,13 +1,13 @@
 /** The special cases of the election stages. They check the result, and not how a program reaches it. */
 import { type Duration, microseconds, milliseconds, sum } from '../../../core/time.ts';
 import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
-import { checkAgreement } from '../checks/election.ts';
 import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { afterQuietTime, drawCluster, rehearsedLeader, strongestNode, withFaults } from './election.ts';
+import { agreement } from './rules.ts';
 import { crash, type Setup, type SpecialCase } from './stage.ts';
 
-const rules = { checks: [checkAgreement], algorithmChecks: [] } as const;
+const rules = { checks: [agreement], algorithmChecks: [] } as const;
 
 const elect = (id: number, at: Duration): TimelineEntry => ({ at, verb: 'elect', node: nameOf(id) });
 

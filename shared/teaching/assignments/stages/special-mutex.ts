@@ -2,15 +2,15 @@
 import { type Duration, microseconds, milliseconds, seconds, sum } from '../../../core/time.ts';
 import { programLimits } from '../../../runtime/program/protocol.ts';
 import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
-import { checkExclusion, checkProgress, recoveryTime, waitLimit } from '../checks/mutex.ts';
-import { checkOwnPermission, checkPermission } from '../checks/mutex-algorithm.ts';
+import { recoveryTime, waitLimit } from '../checks/mutex.ts';
 import { enters } from '../checks/mutex-hints.ts';
 import { endOf } from '../checks/periods.ts';
 import { nameOf } from '../text.ts';
 import { createSetup, request, requestInTurn } from './mutex.ts';
+import { exclusion, permission, progress } from './rules.ts';
 import { crash, type Setup, type SpecialCase } from './stage.ts';
 
-const rules = { checks: [checkExclusion, checkProgress], algorithmChecks: [] } as const;
+const rules = { checks: [exclusion, progress], algorithmChecks: [] } as const;
 
 const addEntries = (setup: Setup, entries: readonly TimelineEntry[]): Setup => ({
   ...setup,
@@ -55,7 +55,7 @@ export const longPause: SpecialCase = {
 export const waiterRestarts: SpecialCase = {
   description: 'A waiting node restarts. It wants to enter again just as the other node leaves.',
   ...rules,
-  algorithmChecks: [checkPermission, checkOwnPermission],
+  algorithmChecks: permission,
   draw({ random, rehearse }) {
     const entries = [
       request(1, seconds(1)),

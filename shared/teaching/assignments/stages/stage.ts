@@ -8,9 +8,10 @@ import { between, type Random, randomInteger } from '../../../core/random.ts';
 import { type Duration, milliseconds, none, ppm, seconds } from '../../../core/time.ts';
 import { isLinkFault, mapFaultNodes } from '../../../runtime/faults/types.ts';
 import type { Action, Scenario, ScenarioNode, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
-import type { Check, Observed } from '../checks/check.ts';
+import type { Observed } from '../checks/check.ts';
 import { nameOf } from '../text.ts';
 import type { Stage, Winner } from '../types.ts';
+import type { Rule } from './rules.ts';
 
 /** The part of a scenario that a stage chooses. */
 export type Setup = Omit<Scenario, 'name' | 'title' | 'seed' | 'loss' | 'expectations'> &
@@ -39,12 +40,12 @@ export interface StagePlan extends Pick<Stage, 'name' | 'description' | 'seeds'>
   /**
    * The earliest violation is reported. If several happen at the same time, the check that is first in this list wins.
    */
-  readonly checks: readonly Check[];
+  readonly checks: readonly Rule[];
   /**
    * These check how the program reached its result. They run only if `checks` find nothing, because a wrong result is
    * easier to understand. The first one that finds a violation is reported.
    */
-  readonly algorithmChecks: readonly Check[];
+  readonly algorithmChecks: readonly Rule[];
 }
 
 /** A second run for one seed of a built-in stage. Only its own checks apply to it, and none that a folder adds. */

@@ -24,8 +24,11 @@ const start = 'stages: [built-in: election/start]';
 
 describe('a mistake gets its file, its line and what is allowed', () => {
   it.each([
-    ['lockstep: 2', 1, 'expected "lockstep-assignment: 3"'],
-    ['lockstep-assignment: 4\nfuture: 1', 1, 'format version 4, but this Lockstep reads versions 1 to 3'],
+    ['lockstep: 2', 1, 'expected "lockstep-assignment: 4"'],
+    ['lockstep-assignment: 5\nfuture: 1', 1, 'format version 5, but this Lockstep reads versions 1 to 4'],
+    [`${head()}check: election.terms\n${start}`, 4, 'this key needs "lockstep-assignment: 4"'],
+    [`${head().replace('1', '4')}check: mutex.order\n${start}`, 4, 'expected an invariant of election'],
+    [`${head().replace('1', '4')}stages: [built-in: bully/start]`, 4, 'write "winner: highest"'],
     [`${head()}command: rm\n${start}`, 4, 'found the key "command", expected lockstep-assignment, name,'],
     [`${head()}stages: []`, 4, 'found 0 stages, expected 1 to 30'],
     [`${head()}stages: [${'built-in: election/start, '.repeat(31)}]`, 4, 'found 31 stages'],

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { seconds } from '../../../../shared/core/time.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
-import { checkPrecision } from '../../../../shared/teaching/assignments/checks/clock.ts';
+import { checkPrecisionFor } from '../../../../shared/teaching/assignments/checks/clock.ts';
 import { checkAgreement } from '../../../../shared/teaching/assignments/checks/election.ts';
 import { checkProgress } from '../../../../shared/teaching/assignments/checks/mutex.ts';
 import { markEvidence } from '../../../../shared/teaching/assignments/evidence.ts';
@@ -26,7 +26,7 @@ const agreement = checkAgreement;
 
 it.each([
   ['election', agreement, []],
-  ['clock', checkPrecision, []],
+  ['clock', checkPrecisionFor('range'), []],
   ['mutex', checkProgress, [{ at: seconds(1), verb: 'enter', node: 'n1' }]],
 ])('names the timer that expires first: %s', (workload, check, timeline) => {
   expect(hintOf(check, workload, atInit(timer('later', 60), timer('wait', 30)), timeline)).toMatch(
