@@ -1,4 +1,4 @@
-/** A folder for the files of a benchmark, or for the copy of a submission. */
+/** A folder for the files of a benchmark, for skeletons, or for the copy of a submission. */
 
 import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +10,7 @@ import { reasonOf } from './failure.ts';
 
 /** Calls `use` with the real path of an empty folder. The folder is removed afterwards, or when this process exits. */
 export async function withTemporaryFolder<Result>(
-  purpose: 'bench' | 'grade',
+  purpose: 'bench' | 'check' | 'grade',
   use: (folder: string) => Promise<Result>,
 ): Promise<Result> {
   let folder: string;

@@ -21,7 +21,7 @@ export interface OpenedAssignment {
 }
 
 /** The Docker build context is the only folder in which an installed package has source files. */
-const starterFolder = join(dockerFolder, 'services', 'starter');
+export const starterFolder = join(dockerFolder, 'services', 'starter');
 
 /** A Git checkout on Windows may have CRLF line endings. */
 export const readStarterFile = (source: string): string =>

@@ -18,6 +18,7 @@ const writersOfOwnFiles = [
   'build-docs.ts',
   'build-package.ts',
   'build-prometheus-config.ts',
+  'check/baselines.ts',
   'client/undo-files.ts',
   'grade/arrange.ts',
   'grade/container/main.ts',

@@ -15,6 +15,7 @@ import {
 import { commandFromWords, formatCommand } from '../../../common/program/command.ts';
 import { programOf } from '../../../starter/kit.ts';
 import { type OpenedAssignment, openAssignment, openPackaged, readStarterFile } from '../../check/assignment.ts';
+import { checkBaselines } from '../../check/baselines.ts';
 import type { BuildResult } from '../../check/build.ts';
 import { formatFileSteps, formatReplayCommand } from '../../check/commands.ts';
 import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.ts';
@@ -62,6 +63,7 @@ const examples = `
 Examples:
   npx lockstep check                      list the assignments
   npx lockstep check bully -- python3 bully.py
+  npx lockstep check ./my-lab             score its skeleton, and a program that sends nothing
   npx lockstep check ./my-lab -- python3 my_lab.py
   npx lockstep check mutex --seeds 200 -- node lock.mjs
   npx lockstep check bully --build "javac Bully.java" -- java Bully
@@ -119,16 +121,11 @@ export function registerCheck(program: Command): void {
     ]);
     const stages = [`The stages of ${assignment.name}:`, ...formatStages(assignment)];
     // A lecturer gives no command to test the folder itself. With a report option, the command was forgotten.
-    if (opened.path !== undefined && !flags.json && flags.junit === undefined && flags.gradescope === undefined)
-      return console.log(
-        [
-          `The assignment ${opened.path} is valid. No program was checked.`,
-          '',
-          ...stages,
-          '',
-          `To check a program: ${example}`,
-        ].join('\n'),
-      );
+    if (opened.path !== undefined && !flags.json && flags.junit === undefined && flags.gradescope === undefined) {
+      console.log([`The assignment ${opened.path} is valid.`, '', ...stages, ''].join('\n'));
+      await checkFolder(assignment, flags);
+      return console.log(`\nTo check a program: ${example}`);
+    }
     throw usageFailure([`Give the command that starts your program, as in: ${example}`, '', ...stages].join('\n'));
   });
 }
@@ -155,6 +152,36 @@ function selectStages({ name, stages }: Assignment, typed: string | undefined): 
   if (found === undefined)
     throw usageFailure(`${name} has no stage ${typed}${didYouMean(typed, names)}: use ${names.join(', ')}`);
   return stages.filter((stage) => stage.name === found);
+}
+
+const withTimeLimit = (signal: AbortSignal, ms: number | undefined): AbortSignal =>
+  ms === undefined ? signal : AbortSignal.any([signal, startTimeLimit(ms).signal]);
+
+async function checkFolder(assignment: Assignment, flags: Flags): Promise<void> {
+  const plan: CheckPlan = {
+    assignment,
+    stages: selectStages(assignment, flags.stage),
+    firstSeed: chooseSeed(flags.seed ?? 1),
+    seeds: flags.seeds,
+    keepsGoing: true,
+    shrinks: false,
+  };
+  const showProgress = createProgressLine(false);
+  const interrupted = createInterruptSignal();
+  const hasFinished = await checkBaselines(plan, {
+    jobs: jobsOf(flags),
+    signal: withTimeLimit(interrupted, flags.timeLimit),
+    answerMs: flags.timeout,
+    onProgress: showProgress,
+    onReport(lines) {
+      showProgress('');
+      console.log(lines.map(printable).join('\n'));
+    },
+  });
+  showProgress('');
+  if (hasFinished) return;
+  if (!interrupted.aborted) console.log(`Stopped: ${describeTimeLimit(flags.timeLimit ?? 0)}`);
+  process.exitCode = interrupted.aborted ? exitCodes.interrupted : exitCodes.failed;
 }
 
 /** A failure is still printed if its files cannot be written, as in a read-only container. */
@@ -217,9 +244,9 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
   let hasBegun = false;
 
   function writeReports(stopReason = 'the check was stopped before the end of this stage'): void {
-    // The command has no path, because the student has installed Lockstep in a different place than the grader.
+    // The command has no path to Lockstep, which the student has installed in a different place than the grader.
     const replayCommandOf = isPublic
-      ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program)
+      ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program, path)
       : undefined;
     const report = {
       assignment: assignment.name,
@@ -286,8 +313,7 @@ async function check(opened: OpenedAssignment, words: readonly string[], flags: 
 
   writeReports();
   const interrupted = createInterruptSignal();
-  const signal =
-    timeLimit === undefined ? interrupted : AbortSignal.any([interrupted, startTimeLimit(timeLimit).signal]);
+  const signal = withTimeLimit(interrupted, timeLimit);
   let stopReason: string | undefined;
   try {
     const hasFinished = await runCheck(plan, program, {

@@ -52,21 +52,26 @@ test.each(names)('%s and its printed folder give the same reports', { timeout },
   expect(await reportsOf('printed'), howToRepeat).toEqual(builtIn);
 });
 
-test('the assignment on the page for lecturers grades three submissions', { timeout }, async () => {
+test('the assignment on the page for lecturers grades four submissions', { timeout }, async () => {
   const page = readFileSync('docs/lecturers.md', 'utf8');
   const [yaml, solution] = ['yaml', 'python'].map(
     (language) => new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, 's').exec(page)[1],
   );
+  const silent = solution
+    .replace('{self.id}', 'set(self.nodes)')
+    .replace('self.send(peer, "hello")', 'self.on_message(peer, None)')
+    .replace('self.broadcast("hello")', 'pass');
   const { lockstep, startLine, read } = createWorkspace({
     'lowest/assignment.yaml': yaml,
     'class/amal/lowest.py': solution,
     'class/bea/lowest.py': solution.replace('self.send(peer, "hello")', 'pass'),
+    'class/dan/lowest.py': silent,
     'class/carl/lowest.py': solution.replaceAll('min(', 'max('),
   });
   const options = ['--timeout', '60s', '--', 'python3'];
   expect(await lockstep('check', './lowest')).toMatchObject({
     code: 0,
-    out: expect.stringContaining('is valid. No program was checked.'),
+    out: expect.stringMatching(/is valid\..*lowest\.mjs: 0 of 10 points\n.*sends nothing.*: 0 of 10 points/s),
   });
   await lockstep(
     'grade',
@@ -90,6 +95,7 @@ test('the assignment on the page for lecturers grades three submissions', { time
     'amal,10,10,2,3,1.5,3.5',
     'bea,6.5,10,2,3,1.5,0',
     'carl,0,10,0,0,0,0',
+    'dan,0,10,0,0,0,0',
     '',
   ]);
   expect(read('feedback/bea.txt')).toContain('== hidden-1: failed, 0 of 3.5 points');
