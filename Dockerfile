@@ -31,6 +31,8 @@ FROM ${GRADER_IMAGE} AS grader
 USER root
 ARG LANGUAGES=""
 RUN test -z "$LANGUAGES" || (apt-get update && apt-get install --yes --no-install-recommends $LANGUAGES && rm -rf /var/lib/apt/lists/*)
+# Python's images have no compiled standard library, so each node would compile the modules that it imports.
+RUN ! command -v python3 || python3 -c "import compileall, sysconfig; compileall.compile_dir(sysconfig.get_path('stdlib'), quiet=2)"
 RUN find / -xdev -type f -perm /6000 -exec chmod a-s {} + && chmod 700 /root
 # Node needs libatomic, which slim images lack.
 COPY --from=tools /usr/local/bin/node /usr/local/bin/node

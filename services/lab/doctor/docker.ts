@@ -6,11 +6,11 @@ import { parseEnv } from 'node:util';
 import { decodeText } from '../../../shared/simulation/formats/text.ts';
 import { describeFileError } from '../../common/files.ts';
 import { dockerFolder } from '../../common/package.ts';
-import { isWindows } from '../../common/platform.ts';
 import { type DockerResult, runDocker } from '../client/docker.ts';
 import { findComposePortProblems, readComposePort } from '../launcher/ports.ts';
 import { codespaceUrl } from '../launcher/public-url.ts';
 import { check, type DoctorCheck } from './check.ts';
+import { errorOf, findEngine } from './engine.ts';
 
 /** Compose 2.3 is the first to accept the keys `name`, `pids` and `selinux` of the Compose files. */
 const minVersions = { Engine: '20.10', Compose: '2.3' } as const;
@@ -18,43 +18,35 @@ const minVersions = { Engine: '20.10', Compose: '2.3' } as const;
 const isOlder = (version: string, other: string): boolean =>
   version.replace(/^v/, '').localeCompare(other, 'en', { numeric: true }) < 0;
 
-/** Podman can act as the command `docker`, or as its engine. Docker itself has no version between 1.13 and 17.03. */
-const isPodman = (engineVersion: string): boolean => /^(?:[2-9]|1[0-6])\./.test(engineVersion);
-
-/** Docker may print warnings before its error, and its usage after an empty line. */
-const errorOf = ({ output }: DockerResult): string => output.trim().split(/\r?\n\r?\n/)[0] ?? '';
-
 export async function checkDocker(): Promise<readonly DoctorCheck[]> {
-  const engine = runDocker(['version', '--format', '{{.Server.Version}}']);
-  if (engine.code === 'ENOENT')
+  const engine = findEngine();
+  if (engine.status === 'not-installed')
     return [
       check('Engine', 'warning', 'the command docker is not found: install Docker, or run npx lockstep up without it'),
       check('Compose', 'warning', 'not found: it comes with Docker'),
     ];
-  const client = engine.ok ? engine : runDocker(['--version']);
-  if (!client.ok)
+  if (engine.status === 'broken-command')
     return [
-      check('Engine', 'warning', explainBrokenCommand(client), errorOf(client)),
+      check('Engine', 'warning', engine.advice, engine.error),
       check('Compose', 'warning', 'cannot be checked until the command docker works'),
     ];
   const { variables, checks: fileChecks } = readEnvFile();
   // For Compose too, a variable of the shell overrides the file.
   const env = { ...variables, ...process.env };
   const compose = runDocker(['compose', 'version', '--short']);
-  const version = engine.output.trim();
-  const composeVersion = compose.output.trim();
+  const isRunning = engine.status === 'running';
   return [
-    ...(engine.ok && isPodman(version)
-      ? [check('Engine', 'ok', `Podman ${version}`), checkProvider(compose)]
+    ...(isRunning && engine.isPodman
+      ? [check('Engine', 'ok', `Podman ${engine.version}`), checkProvider(compose)]
       : [
-          engine.ok ? checkVersion('Engine', version) : explainEngineFailure(engine),
-          ...(compose.ok ? checkCompose(composeVersion, engine.ok) : [explainMissingCompose()]),
+          isRunning ? checkVersion('Engine', engine.version) : check('Engine', 'warning', engine.advice, engine.error),
+          ...(compose.ok ? checkCompose(compose.output.trim(), isRunning) : [explainMissingCompose()]),
         ]),
     ...(fileChecks.length === 0 && compose.ok ? checkEnvSyntax() : fileChecks),
     ...checkOneDrive(dockerFolder),
     ...checkNpmMirror(),
     ...checkCodespace(env),
-    ...(engine.ok && compose.ok ? await checkComposePorts(env) : []),
+    ...(isRunning && compose.ok ? await checkComposePorts(env) : []),
   ];
 }
 
@@ -65,12 +57,6 @@ export function checkVersion(requirement: keyof typeof minVersions, version: str
     : check(requirement, 'ok', version);
 }
 
-/** `docker --version` needs no engine, so it fails only if the command is a placeholder or is broken. */
-const explainBrokenCommand = ({ output }: DockerResult): string =>
-  /\bWSL\b/.test(output)
-    ? 'Docker is not available in WSL: start Docker Desktop, and turn on WSL integration in its settings'
-    : 'the command docker does not work: install Docker again, or run npx lockstep up without it';
-
 /** `podman compose` runs another program, its provider. podman-compose has a version below 2, and cannot run the cluster. */
 function checkProvider(compose: DockerResult): DoctorCheck {
   const version = compose.output.trim();
@@ -79,21 +65,6 @@ function checkProvider(compose: DockerResult): DoctorCheck {
   return isOlder(version, minVersions.Compose)
     ? check('Compose', 'warning', `${version} cannot run the cluster: ${remedy}`)
     : check('Compose', 'ok', version);
-}
-
-function explainEngineFailure(result: DockerResult): DoctorCheck {
-  const warn = (message: string): DoctorCheck => check('Engine', 'warning', message, errorOf(result));
-  if (result.code === 'ETIMEDOUT') return warn('Docker Engine does not answer: restart Docker');
-  const isForbidden = /permission denied|access is denied/i.test(result.output);
-  if (/podman/i.test(result.output))
-    return warn(
-      isForbidden
-        ? "your account may not use this Podman socket: start your own account's Podman, and use its socket"
-        : 'Podman does not answer: type podman machine start, or start its service',
-    );
-  if (!isForbidden) return warn('Docker Engine does not answer: start Docker Desktop, or the Docker service');
-  const remedy = isWindows ? 'add it to the group docker-users' : 'add it to the group docker';
-  return warn(`your account may not use Docker: ${remedy}, and log in again`);
 }
 
 /** Without the plugin, Docker would complain about the option `--short`, and not about the command. */

@@ -12,7 +12,7 @@ import { maxSourceBytes } from './by-name.ts';
 import { maxPrograms } from './candidates.ts';
 import type { Checker, Update } from './check-copy.ts';
 import { commandInOtherLanguage, resolveOuterPaths } from './commands.ts';
-import { CannotIsolate } from './container/image.ts';
+import { CannotIsolate } from './container/engine.ts';
 import { copySubmission } from './copy.ts';
 import { type Attempt, type Comparisons, decide, isFull } from './decision.ts';
 import type { FileEntry } from './entries.ts';

@@ -11,18 +11,19 @@ import { ownGroup, withForwardSlashes } from '../../../common/platform.ts';
 import { runDockerAsync } from '../../client/docker.ts';
 import type { Checker, Job } from '../check-copy.ts';
 import { walk } from '../walk.ts';
-import { CannotIsolate, countDockerCores } from './image.ts';
+import { CannotIsolate, requireEngine } from './engine.ts';
 import { formatLine, type Reply, type Request } from './messages.ts';
 
 /** How long an aborted checker may take to end by itself. */
 const graceMs = 5_000;
 const maxErrorLength = 2_000;
+const gibibyte = 2 ** 30;
 
 /** Root needs these to start and to end another user's programs, and to work in that user's folder. */
 const capabilities = ['SETUID', 'SETGID', 'KILL', 'CHOWN', 'DAC_OVERRIDE'];
 
 /** Each job runs a process for each node, and Java starts dozens of threads in each. Docker's log would have the seeds. */
-const listOptions = (jobs: number): readonly string[] => [
+const listOptions = (jobs: number, memoryBytes: number): readonly string[] => [
   '--interactive',
   '--rm',
   '--init',
@@ -31,7 +32,9 @@ const listOptions = (jobs: number): readonly string[] => [
   '--log-driver=none',
   '--read-only',
   '--tmpfs=/tmp:exec,size=1g',
-  `--memory=${1 + jobs}g`,
+  `--memory=${memoryBytes}`,
+  // This is the sum of memory and swap.
+  `--memory-swap=${memoryBytes}`,
   `--pids-limit=${1_000 * jobs}`,
   '--cap-drop=ALL',
   ...capabilities.map((name) => `--cap-add=${name}`),
@@ -63,13 +66,21 @@ async function* formatRequests(job: Job, jobs: number): AsyncGenerator<string> {
   for await (const request of listRequests(job, jobs)) yield formatLine(request);
 }
 
+/** The checker and each job need 1 GiB, so little memory means fewer jobs. Half a GiB stays for the engine itself. */
+function chooseLimits(wantedJobs: number | undefined): readonly [jobs: number, memoryBytes: number] {
+  const { cores, memoryBytes } = requireEngine();
+  const available = memoryBytes - gibibyte / 2;
+  const jobs = Math.max(1, Math.min(wantedJobs ?? cores, Math.floor(available / gibibyte) - 1));
+  return [jobs, Math.min((1 + jobs) * gibibyte, available)];
+}
+
 /** The checker rejects with `CannotIsolate` if Docker does not start the container. */
-export const createContainerChecker =
-  (image: string, jobs: number = countDockerCores()): Checker =>
-  async (job, signal, report) => {
+export function createContainerChecker(image: string, wantedJobs?: number): Checker {
+  const [jobs, memoryBytes] = chooseLimits(wantedJobs);
+  return async (job, signal, report) => {
     const name = `lockstep-grade-${randomUUID()}`;
     // If Lockstep is killed, the checker sees the end of its input, and the container ends too.
-    const docker = spawn('docker', ['run', `--name=${name}`, ...listOptions(jobs), image], ownGroup);
+    const docker = spawn('docker', ['run', `--name=${name}`, ...listOptions(jobs, memoryBytes), image], ownGroup);
     let hasStarted = false;
     let errors = '';
     let removal: NodeJS.Timeout | undefined;
@@ -94,6 +105,7 @@ export const createContainerChecker =
     signal.removeEventListener('abort', abort);
     clearTimeout(removal);
     if (signal.aborted) return;
-    if (!hasStarted) throw new CannotIsolate(`Docker did not start a container: ${errors.trim()}`);
+    if (!hasStarted) throw new CannotIsolate('Docker did not start a container.', errors.trim());
     if (code !== 0 || removal !== undefined) throw new Error(`the container ended with code ${code}. ${errors}`.trim());
   };
+}
