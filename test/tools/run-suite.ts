@@ -4,6 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { delimiter, join } from 'node:path';
+import { defaultBase } from '../../services/lab/grade/container/image.ts';
 import { isExecutable, missingPrograms } from '../helpers/engines/programs.ts';
 import { findWindowsRunner } from '../helpers/windows/runner.ts';
 
@@ -34,7 +35,13 @@ const missingChromium = (): readonly string[] =>
 const suites: Readonly<Record<string, Suite>> = {
   browser: { missing: missingChromium, prepare: webBuilds },
   engines: { missing: missingPrograms, prepare: webBuilds },
-  e2e: { missing: missingForContainers, prepare: [] },
+  e2e: {
+    missing() {
+      const missing = missingForContainers();
+      return missing.length > 0 ? missing : provideGraderBase();
+    },
+    prepare: [],
+  },
   matrix: {
     missing: missingForContainers,
     prepare: [],
@@ -80,6 +87,14 @@ function missingForContainers(): readonly string[] {
       ? ['Compose v2 or later: `docker compose version` must answer.']
       : []),
   ];
+}
+
+/** Where images cannot be pulled, a script beside the project may build them. It finds only those that a Docker file names. */
+function provideGraderBase(): readonly string[] {
+  const script = '../shared/docker-engine/start';
+  if (!isExecutable(script) || outputOf('docker', ['images', '--quiet', defaultBase]) !== undefined) return [];
+  const { status } = spawnSync(script, { env: { ...process.env, EXTRA_IMAGES: defaultBase }, stdio: 'inherit' });
+  return status === 0 ? [] : [`the image ${defaultBase}, which ${script} could not build.`];
 }
 
 /** The current context of kubectl may be any cluster, so it is not contacted. */

@@ -8,7 +8,7 @@ import { pagePython } from '../../../starter/languages.ts';
 import { runDocker } from '../../client/docker.ts';
 import { CannotIsolate, requireEngine } from './engine.ts';
 
-const defaultBase = `python:${pagePython}-slim-trixie`;
+export const defaultBase = `python:${pagePython}-slim-trixie`;
 const compilers = 'default-jdk-headless g++ make';
 
 /** A clone can change without a new version, and an old checker would give other marks. */
