@@ -23,6 +23,24 @@ export function hasStrayBytes(bytes: Uint8Array): boolean {
   }
 }
 
+/**
+ * Like `decodeText`, but a line with a stray byte is read as Windows-1252, in which old editors on Windows save. Such an
+ * editor leaves the UTF-8 of the other lines as it is.
+ */
+export function decodeWindowsText(bytes: Uint8Array): string {
+  if (!hasStrayBytes(bytes) || getBOMEncoding(bytes)?.startsWith('utf-16')) return decodeText(bytes);
+  const windows = new TextDecoder('windows-1252');
+  let text = '';
+  for (let start = getBOMEncoding(bytes) === null ? 0 : 3; start < bytes.length; ) {
+    const end = bytes.indexOf(0x0a, start) + 1 || bytes.length;
+    const line = bytes.subarray(start, end);
+    const asUtf8 = decodeText(line);
+    text += asUtf8.includes(replacementCharacter) ? windows.decode(line) : asUtf8;
+    start = end;
+  }
+  return text;
+}
+
 /** Follows the name of a file, and perhaps a line. */
 export const notUtf8 = 'this text is not UTF-8. Open the file in an editor, and save it with the encoding UTF-8';
 

@@ -8,6 +8,7 @@ import { fieldOf, press } from '../../helpers/browser/exercises.ts';
 import { dropFile, rowOf, saveFile } from '../../helpers/browser/lab-record.ts';
 import { showView } from '../../helpers/browser/navigation.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
+import { zipRecords } from '../../programs/zip.ts';
 
 let [site, browser] = [];
 beforeAll(async () => {
@@ -91,5 +92,18 @@ it('saves, removes and opens the work', async () => {
   await dropFile(page, { ...zip, bytes: Buffer.from(zipSync(rest)) });
   await page.getByText(/^Opened vector_clock.py/).waitFor();
   expect(await missing.textContent()).toContain('ring.py');
+
+  const bytes = zipRecords([
+    { name: 'ring.py', content: Buffer.from('# Béa\x92s', 'latin1') },
+    { name: 'vector_clock.py', content: 'OTHER', checksum: 1 },
+    { name: 'lockstep-work.json', content: Buffer.from(files['lockstep-work.json']) },
+    { name: 'notes.txt', checksum: 1 },
+  ]);
+  await dropFile(page, { ...zip, bytes });
+  await page.getByRole('dialog').getByText('vector_clock.py was not opened, because it is damaged.').waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: 'Open' }).click();
+  await page.getByText(/^Opened ring.py/).waitFor();
+  expect(await page.getByRole('alert').textContent()).toMatch(/UTF-8: ring\.py.*vector_clock\.py.*notes\.txt/);
+  expect((await stored()).match(/VECTOR|OTHER|Béa’s/g).toSorted()).toEqual(['Béa’s', 'VECTOR']);
   expect(errors).toEqual([]);
 });

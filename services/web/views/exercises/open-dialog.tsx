@@ -5,6 +5,7 @@ import { formatAll } from '../../../../shared/core/text/plural.ts';
 import type { SheetTask } from '../../../../shared/teaching/exercises/examples.ts';
 import type { Input } from '../../../../shared/teaching/exercises/fields.ts';
 import { FormDialog } from '../../components/widgets/form-dialog.tsx';
+import { FileProblems } from './file-problems.tsx';
 import type { SavedWork } from './saved-work/zip-writer.ts';
 import { formatNumbers, listUnreadable, remembered, stores } from './sheet.ts';
 import { collectWork, compareWork, listWork, nameProgram, type Opening } from './stored-work.ts';
@@ -13,13 +14,6 @@ export function hasOtherWork(work: SavedWork): boolean {
   const { replaced, conflicts, extra } = compareWork(collectWork(stores), work);
   return [...replaced, ...conflicts, ...listWork(extra), ...listUnreadable()].length > 0;
 }
-
-export const MissingFiles = ({ work: { missing } }: { readonly work: SavedWork }) =>
-  missing === undefined ? null : (
-    <p class="work-note error-box warn" role="alert">
-      Missing from the zip file: {formatAll(missing)}. If you have renamed a file, give it its old name again.
-    </p>
-  );
 
 /** `taken` has the tasks that get the file's numbers in place of the browser's. */
 function Changes({ work, taken }: { readonly work: SavedWork; readonly taken: Signal<readonly SheetTask[]> }) {
@@ -92,7 +86,7 @@ export function OpenDialog({ file, work, onOpen, onClose, children }: Props) {
       submit={() => onOpen(chosen.value, taken.value)}
       onClose={onClose}
     >
-      <MissingFiles work={work} />
+      <FileProblems problems={work.problems} />
       <div class="opening">
         {offer('keep', 'Keep both: the work in this browser is mine')}
         <Changes work={work} taken={taken} />

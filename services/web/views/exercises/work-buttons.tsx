@@ -12,8 +12,10 @@ import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { droppedWork } from '../../data/storage/dropped-work.ts';
 import { hasNotes } from '../../data/storage/notes.ts';
 import { storage } from '../../data/storage/storage.ts';
-import { hasOtherWork, MissingFiles, OpenDialog } from './open-dialog.tsx';
+import { FileProblems } from './file-problems.tsx';
+import { hasOtherWork, OpenDialog } from './open-dialog.tsx';
 import { recoverFileNames } from './saved-work/programs.ts';
+import type { RefusedWork } from './saved-work/zip-reader.ts';
 import type { SavedWork } from './saved-work/zip-writer.ts';
 import { listUnreadable, stores } from './sheet.ts';
 import { collectWork, listWork, type Opening, storeWork, zipWork } from './stored-work.ts';
@@ -22,7 +24,7 @@ type Status =
   | { readonly is: 'idle' | 'removing' | 'removed' | 'not-loaded' }
   | { readonly is: 'opening'; readonly file: string; readonly work: SavedWork }
   | { readonly is: 'opened'; readonly work: SavedWork; readonly kept: readonly SheetTask[]; readonly removals: number }
-  | { readonly is: 'refused'; readonly file: string; readonly refusal: string };
+  | ({ readonly is: 'refused'; readonly file: string } & RefusedWork);
 
 const listOwnWork = (): readonly string[] => listWork(collectWork(stores));
 
@@ -39,11 +41,11 @@ const SaveButton = ({ label }: { readonly label: string }) => (
 );
 
 /** `kept` are the tasks whose numbers in the file were not opened. */
-function describeOpening({ numbers, programs }: SavedWork, kept: readonly SheetTask[]): string {
+function describeOpening({ numbers, programs, problems }: SavedWork, kept: readonly SheetTask[]): string {
   const entries = Object.entries(numbers).filter(([name]) => !kept.some(({ task }) => task === name));
   const opened = listWork({ numbers: Object.fromEntries(entries), programs });
   const sentences = opened.length === 0 ? [] : [`Opened ${formatAll(opened)}.`];
-  if (Object.keys(numbers).length === 0) sentences.push('The file has only programs.');
+  if (Object.keys(numbers).length === 0 && problems === undefined) sentences.push('The file has only programs.');
   if (kept.length > 0)
     sentences.push(
       `You keep this browser’s numbers for ${formatAll(kept.map(({ number }) => number))}. The file still has its own.`,
@@ -142,7 +144,8 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
         }}
       />
       <Note status={now} />
-      {now.is === 'opened' && <MissingFiles work={now.work} />}
+      {now.is === 'opened' && <FileProblems problems={now.work.problems} />}
+      {now.is === 'refused' && <FileProblems problems={now.problems} />}
       {now.is === 'opening' && (
         <OpenDialog {...now} onOpen={(opening, taken) => open(now.work, opening, taken)} onClose={cancel}>
           <SaveButton label="Save the browser’s work first" />

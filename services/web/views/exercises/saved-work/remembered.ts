@@ -46,6 +46,12 @@ function isInputOf(name: string, input: unknown): boolean {
 export const areNumbers = (tasks: unknown): tasks is Numbers =>
   isObject(tasks) && Object.entries(tasks).every(([name, input]) => isInputOf(name, input));
 
+/** Leaves out each task that is damaged or unknown. */
+export const pickNumbers = (tasks: unknown): Numbers =>
+  Object.fromEntries(
+    Object.entries(isObject(tasks) ? tasks : {}).filter((task): task is [string, Input] => isInputOf(...task)),
+  );
+
 function parseState(text: string | undefined): State {
   if (text === undefined) return { numbers: {} };
   const stored = parseJson(text);

@@ -1,41 +1,71 @@
-/** Unpacks a zip file, within limits that keep a small file from occupying the page for minutes. */
+/**
+ * Lists a zip file, and unpacks only the files that are asked for, so that a bad or large file costs no other. Limits
+ * keep a small zip file from occupying the page for minutes.
+ */
+import { formatCount } from '../../../../../shared/core/text/plural.ts';
 import { listZip, type ZipRecord } from '../../../../../shared/simulation/formats/zip.ts';
+import type { FileProblem } from './zip-writer.ts';
 
-/** Its message is a clause that names the cause. */
-export class Refusal extends Error {}
+/** Nothing is opened. Its message is a clause that names the cause. */
+export class Refusal extends Error {
+  readonly problems: readonly FileProblem[];
 
-const zipLimits = { files: 1_000, mebibytes: 16 } as const;
-const maxBytes = zipLimits.mebibytes * 2 ** 20;
-
-/** By their paths. */
-export type ZipFiles = ReadonlyMap<string, Uint8Array>;
-
-async function unpackAll(zip: Uint8Array): Promise<ZipFiles> {
-  const records: ZipRecord[] = [];
-  let totalBytes = 0;
-  for await (const record of listZip(zip)) {
-    if (record.obstacle !== undefined) throw new Refusal(record.obstacle);
-    records.push(record);
-    totalBytes += Math.max(record.size, record.packedSize);
-    if (records.length > zipLimits.files)
-      throw new Refusal(`it has more than ${zipLimits.files} files, which is the limit`);
-    if (totalBytes > maxBytes)
-      throw new Refusal(`its files are larger than ${zipLimits.mebibytes} MiB, which is the limit`);
+  constructor(message: string, problems: readonly FileProblem[] = []) {
+    super(message);
+    this.problems = problems;
   }
-  const files = new Map<string, Uint8Array>();
-  for (const { path, read } of records) files.set(path, await read());
-  return files;
 }
 
-/** Throws a `Refusal`. */
-export async function openZip(file: Blob): Promise<ZipFiles> {
-  if (file.size > maxBytes) throw new Refusal(`it is larger than ${zipLimits.mebibytes} MiB, which is the limit`);
-  const buffer = await file.arrayBuffer().catch(() => {
-    throw new Refusal('the browser cannot read it as a file');
-  });
-  const zip = new Uint8Array(buffer);
-  if (String.fromCharCode(...zip.subarray(0, 2)) !== 'PK') throw new Refusal('it is not a zip file');
-  return unpackAll(zip).catch((error: unknown) => {
+const zipLimits = { listed: 10_000, unpacked: 1_000, mebibytes: 16 } as const;
+const maxBytes = zipLimits.mebibytes * 2 ** 20;
+
+/** What may still be unpacked. A zip file shares it with those inside it. */
+export interface Allowance {
+  files: number;
+  bytes: number;
+}
+
+export const createAllowance = (): Allowance => ({ files: zipLimits.unpacked, bytes: maxBytes });
+
+/** `refused` is a clause that names the cause. */
+export type Unpacked = Uint8Array | { readonly refused: string };
+
+/** The function that unpacks each file, by its path. */
+export type ZipFiles = ReadonlyMap<string, () => Promise<Unpacked>>;
+
+async function unpack({ obstacle, size, packedSize, read }: ZipRecord, allowance: Allowance): Promise<Unpacked> {
+  const bytes = Math.max(size, packedSize);
+  if (obstacle !== undefined) return { refused: obstacle };
+  if (bytes > allowance.bytes) return { refused: `saved work may have at most ${zipLimits.mebibytes} MiB` };
+  if (allowance.files === 0) return { refused: `saved work may have at most ${formatCount(zipLimits.unpacked)} files` };
+  allowance.bytes -= bytes;
+  allowance.files -= 1;
+  return read().catch(() => ({ refused: 'it is damaged' }));
+}
+
+/** Throws a `Refusal` if the zip file's own list of its files cannot be read. */
+export async function openZip(file: Blob, allowance: Allowance): Promise<ZipFiles> {
+  async function readUint8Array(offset: number, length: number): Promise<Uint8Array> {
+    const buffer = await file
+      .slice(offset, offset + length)
+      .arrayBuffer()
+      .catch(() => {
+        throw new Refusal('the browser cannot read it as a file');
+      });
+    return new Uint8Array(buffer);
+  }
+  if (String.fromCharCode(...(await readUint8Array(0, 2))) !== 'PK') throw new Refusal('it is not a zip file');
+  const files = new Map<string, () => Promise<Unpacked>>();
+  let count = 0;
+  try {
+    for await (const record of listZip({ size: file.size, readUint8Array })) {
+      count += 1;
+      if (count > zipLimits.listed)
+        throw new Refusal(`it has more than ${formatCount(zipLimits.listed)} files, which is the limit`);
+      if (!record.path.endsWith('/')) files.set(record.path, () => unpack(record, allowance));
+    }
+  } catch (error) {
     throw error instanceof Refusal ? error : new Refusal('it is damaged, or a part of it is missing');
-  });
+  }
+  return files;
 }

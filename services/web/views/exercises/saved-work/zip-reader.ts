@@ -1,6 +1,5 @@
 /** Reads a student's work from the sheet's zip file, or from a download of the Code view. */
 import { formatAll } from '../../../../../shared/core/text/plural.ts';
-import { decodeText, hasStrayBytes, notUtf8 } from '../../../../../shared/simulation/formats/text.ts';
 import { mainFileName } from '../../../../../shared/teaching/assignments/folder/fields.ts';
 import { programNameOf } from '../../../../starter/languages.ts';
 import { type ProgramKey, parseProgramKey } from '../../../../starter/program-key.ts';
@@ -11,12 +10,15 @@ import { assignmentFolder } from '../../editor/work/archive.ts';
 import { type Entry, toEntries } from '../../editor/work/entries.ts';
 import { packagedNames, starterProgram } from '../../editor/work/starter-files.ts';
 import { languages, type SourceFile } from '../../editor/worker/messages.ts';
-import { areNumbers } from './remembered.ts';
-import { openZip, Refusal, type ZipFiles } from './unzip.ts';
-import type { SavedWork, WorkProgram } from './zip-writer.ts';
+import { areNumbers, pickNumbers } from './remembered.ts';
+import { type Allowance, createAllowance, openZip, Refusal, type Unpacked, type ZipFiles } from './unzip.ts';
+import { isFromMacos, isWorthNaming, openWorkFolder, type WorkFolder } from './work-folder.ts';
+import type { FileProblem, SavedWork, WorkProgram } from './zip-writer.ts';
 
-/** Returns the text of a file in the folder of the work. */
-type ReadFile = (name: string) => string | undefined;
+export interface RefusedWork extends Pick<SavedWork, 'problems'> {
+  /** A clause that names the cause. */
+  readonly refusal: string;
+}
 
 /** Drive and Moodle put a download into a zip file of their own. */
 const maxZipDepth = 3;
@@ -27,9 +29,6 @@ const packaged: readonly ProgramKey[] = packagedNames.flatMap((name) =>
   languages.map((language) => ({ assignment: name, name, language })),
 );
 
-/** macOS adds a file `._NAME` for each file. */
-const isFromMacos = (path: string): boolean => /(?:^|\/)(?:__MACOSX\/|\._)/.test(path);
-
 /** A zip file that was unpacked and packed again often has the work in a folder. */
 function findFolder(files: ZipFiles): string | undefined {
   const names = [...listNames, assignmentFile, ...packaged.map(fileNameOf)];
@@ -37,68 +36,88 @@ function findFolder(files: ZipFiles): string | undefined {
   const all = paths.flatMap((path) =>
     names.filter((name) => `/${path}`.endsWith(`/${name}`)).map((name) => path.slice(0, -name.length)),
   );
-  const outermost = [...new Set(all)].filter((one) => !all.some((other) => other !== one && one.startsWith(other)));
-  if (outermost.length > 1)
-    throw new Refusal(`it has work in several folders, such as ${formatAll(outermost.slice(0, 2))}`);
-  return outermost[0];
+  const outermost: string[] = [];
+  for (const folder of all.toSorted()) {
+    const last = outermost.at(-1);
+    if (last === undefined || !folder.startsWith(last)) outermost.push(folder);
+  }
+  const withList = outermost.filter((folder) => listNames.some((name) => files.has(folder + name)));
+  const found = withList.length > 0 ? withList : outermost;
+  if (found.length > 1) throw new Refusal(`it has work in several folders, such as ${formatAll(found.slice(0, 2))}`);
+  return found[0];
 }
 
 /** The editor has only one line ending. */
 const forEditor = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
 
-function readProgram(program: ProgramKey, fileName: string, read: ReadFile): readonly WorkProgram[] {
-  const text = read(fileName);
-  const key = `${program.assignment}.${program.language}`;
-  return text === undefined
-    ? []
-    : [{ ...program, key, fileName, text: forEditor(text), otherTexts: [], isChosen: true }];
+async function readPrograms(
+  folder: WorkFolder,
+  programs: readonly ProgramKey[],
+  nameOf: (program: ProgramKey) => string,
+): Promise<readonly WorkProgram[]> {
+  const found: WorkProgram[] = [];
+  for (const program of programs) {
+    const fileName = nameOf(program);
+    const text = folder.has(fileName) ? await folder.readText(fileName) : undefined;
+    const key = `${program.assignment}.${program.language}`;
+    if (text !== undefined)
+      found.push({ ...program, key, fileName, text: forEditor(text), otherTexts: [], isChosen: true });
+  }
+  return found;
 }
 
-async function readOwnAssignment(files: ZipFiles, folder: string, read: ReadFile): Promise<SavedWork> {
-  const result = openFolder({ get: (file) => files.get(`${folder}${assignmentFolder}/${file}`) });
+/** A program's key depends on all of its assignment, so no program can be opened without that. */
+async function readOwnAssignment(folder: WorkFolder): Promise<SavedWork> {
+  const files = new Map<string, Unpacked | undefined>();
+  for (const name of folder.names.filter((each) => each.startsWith(`${assignmentFolder}/`)))
+    files.set(name, await folder.unpack(name));
+  const result = openFolder({ get: (file) => files.get(`${assignmentFolder}/${file}`) });
   if (!result.ok) throw new Refusal(`its assignment has a mistake (${result.error.split('\n')[0]})`);
   const { assignment, key } = result.opened;
   const { name } = assignment;
   const value = await encodeAssignment(result.opened);
+  const programs = languages.map((language) => ({ assignment: key, name, language }));
   return {
     numbers: {},
-    programs: languages.flatMap((language) =>
-      readProgram({ assignment: key, name, language }, starterProgram(assignment, language).main.name, read),
-    ),
+    programs: await readPrograms(folder, programs, ({ language }) => starterProgram(assignment, language).main.name),
     assignments: value === undefined ? [] : [{ name, value }],
   };
 }
 
-/** `inFiles` are the files that are named after an assignment. The student may have added one to those of the list. */
-function readList(name: string, read: ReadFile, inFiles: readonly WorkProgram[]): SavedWork {
-  const damaged = new Refusal(`its file ${name} is damaged`);
-  const list = readWorkList(name, read(name) as string);
+/** The student may have added a file that is named after an assignment. Such files also open if the list does not. */
+async function readList(folder: WorkFolder, name: string): Promise<SavedWork> {
+  const listText = await folder.readText(name);
+  const list = readWorkList(name, listText ?? '');
   if (list.problem === 'later-version')
     throw new Refusal('it was saved by a newer version of Lockstep, which you need to open it');
-  if (list.problem === 'damaged' || !areNumbers(list.tasks)) throw damaged;
-  const used = new Set<string | undefined>();
-  const missing: string[] = [];
-  function readText({ path, text }: ListedText): string | undefined {
-    if (text !== undefined) return forEditor(text);
-    const inFile = read(path);
-    if (inFile === undefined) missing.push(path);
-    used.add(path);
-    return inFile && forEditor(inFile);
+  if (listText !== undefined && (list.problem === 'damaged' || !areNumbers(list.tasks))) folder.noteDamage(name);
+  const used = new Set<string>();
+  async function readText({ path, text }: ListedText): Promise<string | undefined> {
+    if (text === undefined) used.add(path);
+    const found = text ?? (await folder.readText(path));
+    return found && forEditor(found);
   }
-  const listed = list.programs.map(({ key = '', fileName, main, otherTexts, isChosen }): WorkProgram => {
+  const listed: WorkProgram[] = [];
+  for (const { key = '', fileName, main, otherTexts, isChosen } of list.programs) {
     const program = parseProgramKey(key);
-    if (program === undefined) throw damaged;
-    const text = main && readText(main);
-    return {
+    if (program === undefined) {
+      folder.noteDamage(name);
+      continue;
+    }
+    const text = main && (await readText(main));
+    const others: (string | undefined)[] = [];
+    for (const other of otherTexts) others.push(await readText(other));
+    listed.push({
       ...program,
       key,
       fileName,
       text,
-      otherTexts: otherTexts.flatMap((each) => readText(each) ?? []),
+      otherTexts: others.filter((other) => other !== undefined),
       isChosen,
-    };
-  });
-  const added = inFiles.filter(({ fileName }) => !used.has(fileName));
+    });
+  }
+  const unlisted = packaged.filter((program) => !used.has(fileNameOf(program)));
+  const added = await readPrograms(folder, unlisted, fileNameOf);
   const programs = [
     ...listed.map((program) => ({
       ...program,
@@ -106,47 +125,66 @@ function readList(name: string, read: ReadFile, inFiles: readonly WorkProgram[])
     })),
     ...added.filter(({ key }) => !listed.some((program) => program.key === key)),
   ].filter(({ text, otherTexts }) => text !== undefined || otherTexts.length > 0);
-  const work = { numbers: list.tasks, programs, assignments: toEntries(list.assignments) };
-  if (missing.length === 0) return work;
-  if (programs.length === 0 && Object.keys(list.tasks).length === 0)
-    throw new Refusal(`it does not have ${formatAll(missing)}, and has no other work`);
-  return { ...work, missing };
+  return { numbers: pickNumbers(list.tasks), programs, assignments: toEntries(list.assignments) };
 }
 
-const noWork = (): Refusal => new Refusal('it has no numbers and no program for Lockstep');
-
-function readInnerZip(files: ZipFiles, depth: number): Promise<SavedWork> {
-  const zips = [...files].filter(([path]) => /\.zip$/i.test(path) && !isFromMacos(path));
-  const [first, second] = zips;
-  if (first === undefined || depth >= maxZipDepth) throw noWork();
-  if (second !== undefined)
-    throw new Refusal(
-      `it has several zip files, such as ${first[0]} and ${second[0]}. Unpack it, and open one of them`,
-    );
-  const [, bytes] = first;
-  return readWork(new Blob([bytes.slice()]), depth + 1);
-}
-
-async function readWork(file: Blob, depth = 1): Promise<SavedWork> {
-  const files = await openZip(file);
-  const folder = findFolder(files);
-  if (folder === undefined) return readInnerZip(files, depth);
-  const read: ReadFile = (name) => {
-    const bytes = files.get(folder + name);
-    if (bytes !== undefined && hasStrayBytes(bytes)) throw new Refusal(`its file ${name} cannot be read: ${notUtf8}`);
-    return bytes && decodeText(bytes);
-  };
-  const programs = packaged.flatMap((program) => readProgram(program, fileNameOf(program), read));
-  const list = listNames.find((name) => files.has(folder + name));
-  if (list !== undefined) return readList(list, read, programs);
-  const work = files.has(folder + assignmentFile)
-    ? await readOwnAssignment(files, folder, read)
-    : { numbers: {}, programs, assignments: [] };
+async function readWithoutList(folder: WorkFolder): Promise<SavedWork> {
+  const work = folder.has(assignmentFile)
+    ? await readOwnAssignment(folder)
+    : { numbers: {}, programs: await readPrograms(folder, packaged, fileNameOf), assignments: [] };
   // The lab sheet's own programs, which use sockets, have the same names.
   const usesLibrary = ({ language, text = '' }: WorkProgram): boolean =>
-    files.has(folder + programNameOf('lockstep', language)) || text.includes('lockstep');
-  if (!work.programs.some(usesLibrary)) throw noWork();
-  return work;
+    folder.has(programNameOf('lockstep', language)) || text.includes('lockstep');
+  return work.programs.some(usesLibrary) ? work : { ...work, programs: [] };
+}
+
+/** If no file is at fault, the zip file is of another kind, and a list of its files would not help. */
+function noWork(problems: readonly FileProblem[]): Refusal {
+  return problems.every(({ kind }) => kind === 'unknown' || kind === 'not-utf8')
+    ? new Refusal('it has no numbers and no program for Lockstep')
+    : new Refusal('it has no work that can be read', problems);
+}
+
+const withProblems = <Result>(result: Result, problems: readonly FileProblem[]): Result =>
+  problems.length === 0 ? result : { ...result, problems };
+
+async function readInnerZip(files: ZipFiles, allowance: Allowance, depth: number): Promise<SavedWork> {
+  const found: { readonly path: string; readonly work: SavedWork }[] = [];
+  const problems: FileProblem[] = [];
+  for (const [path, unpack] of files) {
+    if (!/\.zip$/i.test(path) || isFromMacos(path) || depth >= maxZipDepth) {
+      if (isWorthNaming(path)) problems.push({ kind: 'unknown', path });
+      continue;
+    }
+    try {
+      const bytes = await unpack();
+      if ('refused' in bytes) throw new Refusal(bytes.refused);
+      found.push({ path, work: await readWork(new Blob([bytes.slice()]), allowance, depth + 1) });
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      problems.push({ kind: 'unreadable', path, reason: error.message }, ...error.problems);
+    }
+  }
+  const [first, second] = found;
+  if (first === undefined) throw noWork(problems);
+  if (second !== undefined)
+    throw new Refusal(
+      `it has several zip files, such as ${first.path} and ${second.path}. Unpack it, and open one of them`,
+    );
+  return withProblems(first.work, [...(first.work.problems ?? []), ...problems]);
+}
+
+async function readWork(file: Blob, allowance: Allowance, depth: number): Promise<SavedWork> {
+  const files = await openZip(file, allowance);
+  const path = findFolder(files);
+  if (path === undefined) return readInnerZip(files, allowance, depth);
+  const folder = openWorkFolder(files, path);
+  const list = listNames.find((name) => folder.has(name));
+  const work = await (list === undefined ? readWithoutList(folder) : readList(folder, list));
+  const problems = folder.listProblems();
+  const isEmpty = work.programs.length === 0 && Object.keys(work.numbers).length === 0;
+  if (isEmpty && (list === undefined || problems.length > 0)) throw noWork(problems);
+  return withProblems(work, problems);
 }
 
 /** The skeletons of the assignments, by the keys of their programs. An assignment that is damaged has none. */
@@ -161,9 +199,8 @@ export async function readSkeletons(entries: readonly Entry[]): Promise<Readonly
   return skeletons;
 }
 
-/** `refusal` is a clause that names the cause. */
-export const readWorkZip = (file: Blob): Promise<SavedWork | { readonly refusal: string }> =>
-  readWork(file).catch((error: unknown) => {
-    if (error instanceof Refusal) return { refusal: error.message };
+export const readWorkZip = (file: Blob): Promise<SavedWork | RefusedWork> =>
+  readWork(file, createAllowance(), 1).catch((error: unknown) => {
+    if (error instanceof Refusal) return withProblems({ refusal: error.message }, error.problems);
     throw error;
   });

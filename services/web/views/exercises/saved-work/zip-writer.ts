@@ -18,13 +18,21 @@ export interface WorkProgram extends ProgramKey {
   readonly isChosen: boolean;
 }
 
+/**
+ * A file that was not opened as it is. One that is `missing` is only in the list, and one that is `unknown` is only in
+ * the zip file. One that is `not-utf8` was opened, and so were the readable parts of a `damaged-list`.
+ */
+export type FileProblem =
+  | { readonly kind: 'missing' | 'unknown' | 'not-utf8' | 'damaged-list'; readonly path: string }
+  | { readonly kind: 'unreadable'; readonly path: string; readonly reason: string };
+
 export interface SavedWork {
   readonly numbers: Numbers;
   /** If several need one file name, the first is at the top of the zip file. */
   readonly programs: readonly WorkProgram[];
   readonly assignments: readonly Entry[];
-  /** The files that the list of an opened zip file names, but that it does not have. */
-  readonly missing?: readonly string[];
+  /** Only for an opened zip file, and never empty. */
+  readonly problems?: readonly FileProblem[];
 }
 
 /** The page has them from the start, so that a student can still save after the cluster has stopped. */
