@@ -1,4 +1,4 @@
-import {
+import fs, {
   chmodSync,
   closeSync,
   linkSync,
@@ -10,9 +10,10 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { openOutput, ProtectedFile, tryToWrite } from '../../../services/lab/output.ts';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describeKeptFiles, openOutput, ProtectedFile, tryToWrite } from '../../../services/lab/output.ts';
 import { hasFileModes, hasSymbolicLinks } from '../../helpers/platform.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
 
@@ -20,10 +21,13 @@ const kind = { noun: 'a note', matches: (start) => /^(?:old|new)$/m.test(start) 
 const read = (path) => readFileSync(path, 'utf8');
 const isLinux = process.platform === 'linux';
 
-function createFile(text = 'old') {
+const readFolder = (folder) => Object.fromEntries(readdirSync(folder).map((name) => [name, read(join(folder, name))]));
+
+/** Lockstep has written the file. */
+function createFile(text = 'old', name = 'file') {
   const folder = temporaryFolder();
-  const path = join(folder, 'file');
-  writeFileSync(path, text);
+  const path = join(folder, name);
+  openOutput(path, kind).write([text]);
   return { folder, path };
 }
 
@@ -55,16 +59,80 @@ it('refuses a folder, also one that does not exist yet', () => {
   for (const path of [folder, `${folder}/new/`]) expect(() => openOutput(path, kind)).toThrow('it is a folder');
 });
 
-it('keeps the old content if the write fails halfway', () => {
-  const { folder, path } = createFile();
-  const failing = {
-    *chunks() {
-      yield Buffer.from('more');
-      throw new Error('the disk is full');
-    },
+/** The disk is full once it holds `room` more bytes. */
+function fillDiskAfter(room) {
+  const { writeSync } = fs;
+  let free = room;
+  const spy = vi.spyOn(fs, 'writeSync').mockImplementation((file, bytes, offset, length, position) => {
+    if (free === 0) throw new Error('the disk is full');
+    const count = writeSync(file, bytes, offset, Math.min(length, free), position);
+    free -= count;
+    return count;
+  });
+  syncBuiltinESMExports();
+  return () => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
   };
-  expect(tryToWrite(openOutput(path, kind), ['new', failing])).toBe(`${path} cannot be written: the disk is full`);
-  expect([read(path), readdirSync(folder)]).toEqual(['old', ['file']]);
+}
+
+describe.each([
+  ['an unedited file', 'old', false, 9],
+  ['an edited file', 'old\nmine', false, 17],
+  ['a file with a hard link', 'old', true, 9],
+  ['an edited file with a hard link', 'old\nmine', true, 17],
+])('%s', (_, text, hasLink, neededBytes) => {
+  it('stays as it is, wherever the disk becomes full', () => {
+    for (let room = 0; room < neededBytes; room += 1) {
+      const { folder, path } = createFile();
+      writeFileSync(path, text);
+      if (hasLink) linkSync(path, join(temporaryFolder(), 'link'));
+      const output = openOutput(path, kind);
+      const restore = fillDiskAfter(room);
+      const error = tryToWrite(output, ['new', 'longer']);
+      restore();
+      expect([error, readFolder(folder)]).toEqual([expect.stringContaining('the disk is full'), { file: text }]);
+    }
+  });
+});
+
+describe('the old content', () => {
+  it('is kept after each edit, also one made since the output was opened', () => {
+    const { folder, path } = createFile('old', 'a.csv');
+    const output = openOutput(path, kind);
+    const kept = ['first edit', 'second edit'].map((edit) => {
+      writeFileSync(path, edit);
+      return output.writeQuietly(['new']);
+    });
+    expect(kept).toEqual([join(folder, 'a-old.csv'), join(folder, 'a-old-2.csv')]);
+    expect(readFolder(folder)).toEqual({ 'a.csv': 'new', 'a-old.csv': 'first edit', 'a-old-2.csv': 'second edit' });
+  });
+
+  it('is kept if the edit is at the end of a large file', () => {
+    const text = `old\n${'x'.repeat(3e6)}`;
+    const { path } = createFile(`${text}a`);
+    writeFileSync(path, `${text}b`);
+    expect(read(openOutput(path, kind).writeQuietly(['new'])) === `${text}b`).toBe(true);
+  });
+
+  it('is kept on demand, unless it is the same as the new content', () => {
+    const { folder, path } = createFile();
+    const output = openOutput(path, kind);
+    for (const text of ['old', 'new', 'new']) output.writeQuietly([text], { keepsOld: true });
+    expect(readFolder(folder)).toEqual({ file: 'new', 'file-old': 'old' });
+  });
+
+  it('does not get the name of another output', () => {
+    const { folder, path } = createFile('old', 'amal.txt');
+    openOutput(join(folder, 'amal-old.txt'), kind);
+    expect(openOutput(path, kind).writeQuietly(['new'], { keepsOld: true })).toBe(join(folder, 'amal-old-2.txt'));
+  });
+
+  it('is named in one short sentence, however many files there are', () => {
+    const paths = Array.from({ length: 300 }, (_, i) => `${i}-old.txt`);
+    expect(describeKeptFiles([undefined, ...paths])).toMatch(/^300 .{0,100} 0-old\.txt\.$/);
+    expect(describeKeptFiles([undefined])).toBeUndefined();
+  });
 });
 
 describe.runIf(isLinux)('a special file', () => {
@@ -129,6 +197,13 @@ describe.runIf(hasSymbolicLinks)('a symbolic link', () => {
     symlinkSync(path, join(submitted, 'link'));
     openOutput(join(submitted, 'link'), kind, { submitted }).write(['new']);
     expect([read(path), read(join(submitted, 'link'))]).toEqual(['old', 'new']);
+  });
+
+  it('of a student, with the name for the old content, is not followed', () => {
+    const { folder, path } = createFile();
+    symlinkSync('target', join(folder, 'file-old'));
+    openOutput(path, kind, { submitted: folder }).writeQuietly(['new'], { keepsOld: true });
+    expect(readdirSync(folder).toSorted()).toEqual(['file', 'file-old', 'file-old-2']);
   });
 
   it('that appears later is not followed', () => {

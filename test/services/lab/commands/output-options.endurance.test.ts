@@ -121,6 +121,17 @@ describe.each(Object.entries(fileOptions))('%s', (_, commandLines) => {
     const { code } = await lockstep(...commandLine(at));
     expect(read(at('out'))).not.toBe('');
     expect([code === 2, await lockstep(...commandLine(at))]).toMatchObject([false, { code }]);
+    expect(existsSync(at('out-old'))).toBe(false);
+  });
+
+  it.each(commandLines)('keeps an edited file, and names it (%#)', async (commandLine) => {
+    const at = createFolder();
+    await lockstep(...commandLine(at));
+    const edited = `${read(at('out'))}# mine\n`;
+    writeFileSync(at('out'), edited);
+    const { code, out, err } = await lockstep(...commandLine(at));
+    const kept = at(code === 2 ? 'out' : 'out-old');
+    expect([read(kept), out + err]).toEqual([edited, expect.stringContaining(kept)]);
   });
 });
 
@@ -184,6 +195,19 @@ describe('check', () => {
     expect(read(scenario)).toBe(edited);
     expect(read(at('failures/tiny-start/scenario-2.yaml'))).toMatch(/run .*scenario-2\.yaml.*\nseed: 1\n/s);
     expect(readdirSync(dirname(scenario)).toSorted()).toEqual([...names, 'scenario-2.yaml'].toSorted());
+  });
+
+  it('keeps the edited files of a failure, and names them in one sentence', async () => {
+    const at = createFolder();
+    const inFailure = (name) => at(`failures/tiny-start/${name}`);
+    const run = () => lockstep(...check(at, '--junit', at('out')), ...idle(at));
+    await run();
+    const edited = `${read(inFailure('input-n1.jsonl'))}\n`;
+    for (const node of ['n1', 'n9']) writeFileSync(inFailure(`input-${node}.jsonl`), edited);
+    expect((await run()).err).toMatch(/^2 .*input-n1-old\.jsonl.*input-n9-old\.jsonl\.\n$/);
+    expect((await run()).err).toBe('');
+    expect(['n1', 'n9'].map((node) => read(inFailure(`input-${node}-old.jsonl`)))).toEqual([edited, edited]);
+    expect(existsSync(inFailure('input-n9.jsonl'))).toBe(false);
   });
 
   it.each(['tiny/assignment.yaml', idlePath, 'empty.cjs'])('does not replace its input %s', async (name) => {
