@@ -40,7 +40,10 @@ export function builtInFolderOf(name: AssignmentName, { task, skeletons = [] }: 
   const stages = stagesOf(name);
   const first = stages[0]?.[1] as BuiltInStage;
   const { workload, winner } = first;
-  const invariants = Object.keys(checksByInvariant[workload]) as AssignmentInvariant[];
+  // Only `winner` says who wins, so that a lecturer can change it in one place.
+  const invariants = (Object.keys(checksByInvariant[workload]) as AssignmentInvariant[]).filter(
+    (invariant) => invariant !== `election.${winner}`,
+  );
   const main = formatAssignmentFile({
     [versionKey]: assignmentFormat.version,
     name,

@@ -43,7 +43,9 @@ test.each(names)('%s and its printed folder give the same reports', { timeout },
       program,
     );
     const paths = readdirSync(join(folder, out), { recursive: true }).filter((path) => path.includes('.'));
-    return Object.fromEntries(paths.map((path) => [path, read(`${out}/${path}`)]));
+    // A replay command names the assignment as it was typed.
+    const readReport = (path) => read(`${out}/${path}`).replaceAll(`check ${assignment} `, 'check ASSIGNMENT ');
+    return Object.fromEntries(paths.map((path) => [path, readReport(path)]));
   }
 
   const builtIn = await reportsOf(name);
