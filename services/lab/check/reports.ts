@@ -21,6 +21,8 @@ export interface Report {
   readonly buildOutput?: string;
   /** Leaves out what the build and the first start printed. Neither knows a seed, but either may have read a file. */
   readonly hidesOutput?: boolean;
+  /** Set if the build or the first start failed. `description` is shown in place of an output that is left out. */
+  readonly startError?: { readonly description: string | undefined } | undefined;
   /** If the student gets no mark, the report has this clause in place of the points. */
   readonly whyNoMark?: string | undefined;
   /**
@@ -35,21 +37,22 @@ export const formatOutput = (heading: string, output = ''): readonly string[] =>
 
 const hiddenDescription = 'This stage is hidden, so the report shows only its result.';
 
-/** Removes the name, the description and the failure of each hidden stage. */
+/** Removes the name, the description and the failure of each hidden stage. The first start belongs to no stage. */
 function concealHiddenStages(report: Report): Report {
   let count = 0;
   const results = report.results.map((result): StageResult => {
-    const { stage, seeds, status } = result;
+    const { stage, seeds, status, startOutput } = result;
     if (!stage.isHidden) return result;
     count += 1;
-    return { stage: { ...stage, name: `hidden-${count}`, description: hiddenDescription }, seeds, status };
+    const concealed = { ...stage, name: `hidden-${count}`, description: hiddenDescription };
+    return { stage: concealed, seeds, status, ...(startOutput !== undefined && { startOutput }) };
   });
   return { ...report, results };
 }
 
 /** The paragraphs about the whole submission. None of them depends on a seed. */
 function describeSubmission(report: Report): readonly string[] {
-  const { remarks = [], buildOutput, results, replayCommandOf, hidesOutput } = report;
+  const { remarks = [], buildOutput, results, replayCommandOf, hidesOutput, startError } = report;
   // With public seeds, each stage shows the output of the program.
   const startOutput =
     replayCommandOf === undefined ? results.find((result) => result.startOutput !== undefined)?.startOutput : undefined;
@@ -57,27 +60,29 @@ function describeSubmission(report: Report): readonly string[] {
     formatOutput('About the submission:', remarks.join('\n')),
     formatOutput('The output of the build:', hidesOutput ? '' : buildOutput),
     formatOutput('The output of the program at its start:', hidesOutput ? '' : startOutput),
+    formatOutput('The error:', hidesOutput ? startError?.description : ''),
   ].flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')]));
 }
 
-function formatOpening(report: Report): string {
+function formatOpening(report: Report, findings: readonly string[] = []): string {
   const { assignment, results, whyNoMark } = report;
   const summary =
     whyNoMark === undefined
       ? formatSummary(assignment, results)
       : `${assignment}: no mark, because ${printable(whyNoMark)}`;
-  return [summary, ...describeSubmission(report)].join('\n\n');
+  return [summary, ...findings, ...describeSubmission(report)].join('\n\n');
 }
 
 const explain = (failure: Failure, { replayCommandOf }: Report): Explanation =>
   replayCommandOf === undefined ? failure.secret : failure;
 
-function describeStage({ stage, seeds, status, failure, startOutput }: StageResult, report: Report): string {
+function describeStage({ stage, seeds, status, failure, startOutput, crash }: StageResult, report: Report): string {
   const { stopReason, replayCommandOf } = report;
   if (stage.isHidden && status !== 'not-run') return stage.description;
   if (failure === undefined)
     return `${stage.description}\n${status === 'passed' ? `Seeds passed: ${seeds}.` : `Not run: ${printable(stopReason)}`}`;
   const advice =
+    crash ??
     'The seeds are secret, so the run is not shown. To find a similar run, check your program with more seeds, as in --seeds 200.';
   const startAdvice = report.hidesOutput
     ? ['', 'To see the error, run lockstep check on the files that you submitted.']
@@ -97,6 +102,8 @@ function describeStage({ stage, seeds, status, failure, startOutput }: StageResu
 
 export function formatTextReport(whole: Report): string {
   const report = concealHiddenStages(whole);
+  const noStart = describeNoStart(report);
+  if (noStart !== undefined) return `${formatOpening(report, [noStart])}\n`;
   const showsPoints = report.whyNoMark === undefined && hasPoints(report.results.map(({ stage }) => stage));
   const formatPoints = (result: StageResult): string =>
     showsPoints ? `, ${pointsOf(result)} of ${pluralise(result.stage.points, 'point')}` : '';
@@ -105,6 +112,15 @@ export function formatTextReport(whole: Report): string {
       `\n== ${result.stage.name}: ${result.status.replace('-', ' ')}${formatPoints(result)}\n${describeStage(result, report)}\n`,
   );
   return `${formatOpening(report)}\n${stages.join('')}`;
+}
+
+/** If the program has never answered, all stages would say the same. */
+function describeNoStart({ results, stopReason, startError, replayCommandOf }: Report): string | undefined {
+  if (results.every(({ status }) => status === 'not-run')) return `No stage was run: ${printable(stopReason)}`;
+  if (startError === undefined || replayCommandOf !== undefined) return undefined;
+  const failure = results.find((result) => result.failure !== undefined)?.failure;
+  const finding = failure === undefined ? [] : formatFinding({ ...failure.secret, invariant: failure.invariant });
+  return ['The program failed at its start, so it passed no stage.', ...finding].join('\n');
 }
 
 interface GradescopeResults {

@@ -26,6 +26,8 @@ export interface StageResult {
   readonly failure?: Failure;
   /** What the program printed at a start without any seed, if that start failed too. */
   readonly startOutput?: string;
+  /** The type and the line of the program's error, for a report with secret seeds. */
+  readonly crash?: string | undefined;
 }
 
 export interface CheckObserver {

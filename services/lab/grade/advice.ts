@@ -1,7 +1,4 @@
 /** Clauses about files that did not give the score. Both the lecturer and the student read them. */
-import { posix } from 'node:path';
-import { quoteArgument } from '../../common/program/command.ts';
-import { findInterpreter } from './commands.ts';
 import { formatNames, isLibrary, isNotebook, isOtherArchive } from './file-names.ts';
 import type { Alternative, Listing } from './source-files.ts';
 
@@ -13,21 +10,13 @@ export const formatPaths = (files: readonly Alternative[]): string =>
     maxNames,
   );
 
-export function adviseOnLanguage(path: string): string {
-  const name = posix.basename(path);
-  const interpreter = findInterpreter(name);
-  return `${path} needs another command${interpreter === undefined ? '' : `: -- ${interpreter} ${quoteArgument(name)}`}`;
-}
+export const adviseOnLanguage = (path: string): string => `${path} is in another language than the command's`;
 
-/** `finding` says why one of `files` may be the program. */
-export function askToChoose(finding: string, files: readonly Alternative[] = []): string {
-  const other = files.find(({ hasOtherLanguage }) => hasOtherLanguage);
-  const language = other === undefined ? '' : `; ${adviseOnLanguage(other.path)}`;
-  return `${finding}. Keep only the program that counts${language}`;
-}
+/** `finding` says why another file may be the program. */
+export const askToChoose = (finding: string): string => `${finding}. Keep only the program that counts`;
 
 export const describeUnchecked = (files: readonly Alternative[]): string | undefined =>
-  files.length === 0 ? undefined : askToChoose(`${formatPaths(files)} could be the program, but did not run`, files);
+  files.length === 0 ? undefined : askToChoose(`${formatPaths(files)} could be the program, but did not run`);
 
 /** Names the alternatives that the note has not `named` yet. */
 export function describeRest(
@@ -49,17 +38,19 @@ export function describeMissingProgram(
       problem: `several files could be ${wanted}: ${formatNames(rivals, 10)}`,
       remarks: describeRest(listing, rivals.slice(0, 10)),
     };
+  const named = files.filter((path) => !isLibrary(path)).slice(0, 5);
+  return { problem: `there is no file ${wanted}`, remarks: [...describeFiles(files), ...describeRest(listing, named)] };
+}
+
+/** What a submission has in place of a program. */
+export function describeFiles(files: readonly string[]): readonly string[] {
   const own = files.filter((path) => !isLibrary(path));
   const archive = own.find(isOtherArchive);
   const notebook = own.find(isNotebook);
-  return {
-    problem: `there is no file ${wanted}`,
-    remarks: [
-      ...(files.length === 0 ? ['the submission has no files'] : []),
-      ...(own.length === 0 ? [] : [`the submission has ${formatNames(own, 5)}`]),
-      ...(archive === undefined ? [] : [`only zip files are unpacked: unpack ${archive}`]),
-      ...(notebook === undefined ? [] : [`a notebook is not run: export ${notebook} as a script`]),
-      ...describeRest(listing, own.slice(0, 5)),
-    ],
-  };
+  return [
+    ...(files.length === 0 ? ['the submission has no files'] : []),
+    ...(own.length === 0 ? [] : [`the submission has ${formatNames(own, 5)}`]),
+    ...(archive === undefined ? [] : [`only zip files are unpacked: unpack ${archive}`]),
+    ...(notebook === undefined ? [] : [`a notebook is not run: export ${notebook} as a script`]),
+  ];
 }

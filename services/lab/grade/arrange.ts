@@ -19,10 +19,10 @@ import { libraryOf } from '../../starter/kit.ts';
 import type { Language } from '../../starter/languages.ts';
 import { adviseOnLanguage, describeMissingProgram } from './advice.ts';
 import { matchSkeletons, maxSourceBytes } from './by-name.ts';
-import type { Search } from './candidates.ts';
+import type { Contents, Search } from './candidates.ts';
 import { type Commands, findWantedFile, isLocal, listAllWords, replaceFileName } from './commands.ts';
 import { stemOf } from './entries.ts';
-import { formatNames, isDocument, isLibrary, simplifyName } from './file-names.ts';
+import { formatNames, isDocument, isLibrary, removeDownloadNumber, simplifyName } from './file-names.ts';
 import { findImportedFiles } from './imports.ts';
 import { isSavedList, unpackSavedPrograms } from './saved-work.ts';
 import { type Listing, listSourceFiles } from './source-files.ts';
@@ -61,10 +61,9 @@ export function arrangeCopy(
   assignment?: string,
   next?: NextProgram,
 ): Arranged {
-  const files = submitted.filter((path) => !isSavedList(path));
   const wanted = findWantedFile(commands);
   const words = listAllWords(commands);
-  const remarks = files.flatMap((path) => convertToUtf8(root, path));
+  const remarks = submitted.flatMap((path) => convertToUtf8(root, path));
   if (wanted === undefined) {
     const folder = skipOuterFolders(root, words);
     return {
@@ -73,11 +72,7 @@ export function arrangeCopy(
     };
   }
 
-  const sourceOf = (path: string): string =>
-    statSync(join(root, path)).size > maxSourceBytes ? '' : decodeText(readFileSync(join(root, path)));
-  const saved = unpackSavedPrograms(root, submitted, assignment);
-  const isSkeleton = matchSkeletons(skeletons, sourceOf);
-  const search = { files, saved, wanted, assignment, commands, sourceOf, isSkeleton };
+  const search = { ...readContents(root, submitted, skeletons, assignment), wanted, assignment, commands };
   // A command such as `cd src && python3 bully.py` names the folder of the file apart from the file.
   const named = words
     .filter((word) => word !== '.' && isLocal(word))
@@ -100,8 +95,25 @@ export function arrangeCopy(
   // The build may write the file. A file in a hidden folder is not listed.
   if (rivals.length === 0 && (commands.build !== undefined || existsSync(join(root, wanted))))
     return { cwd: root, listing, remarks };
-  const missing = describeMissingProgram(listing, files);
+  const missing = describeMissingProgram(listing, search.files);
   return { problem: missing.problem, listing, remarks: [...remarks, ...missing.remarks] };
+}
+
+/** Also unpacks the programs that exist only in the list of saved work. */
+export function readContents(
+  root: string,
+  submitted: readonly string[],
+  skeletons: readonly string[],
+  assignment: string | undefined,
+): Contents {
+  const sourceOf = (path: string): string =>
+    statSync(join(root, path)).size > maxSourceBytes ? '' : decodeText(readFileSync(join(root, path)));
+  return {
+    files: submitted.filter((path) => !isSavedList(path)),
+    saved: unpackSavedPrograms(root, submitted, assignment),
+    sourceOf,
+    isSkeleton: matchSkeletons(skeletons, sourceOf),
+  };
 }
 
 /** Gives the file at `path` the name and the folder that the commands expect, but replaces no file that it imports. */
@@ -138,12 +150,9 @@ function addLibrary(root: string, program: string, { files, wanted, sourceOf }: 
   return supplyLibrary(language, join(root, posix.dirname(program)), root, files);
 }
 
-/**
- * A browser names a second download `Node (1).java`. A compiler or an import needs the original name. Returns a remark
- * for each change.
- */
+/** A compiler or an import needs a file's original name. Returns a remark for each change. */
 function removeDownloadNumbers(root: string, paths: readonly string[]): readonly string[] {
-  const versions = Map.groupBy(paths.filter(isSourceName), (path) => path.replace(/ ?\(\d+\)(?=\.\w+$)/, ''));
+  const versions = Map.groupBy(paths.filter(isSourceName), removeDownloadNumber);
   return [...versions].flatMap(([original, [path, other]]) => {
     if (path === undefined || other !== undefined || existsSync(join(root, original))) return [];
     renamePath(join(root, path), join(root, original));

@@ -8,16 +8,20 @@ import { simplifyName } from './file-names.ts';
 import { isNamedAfterAnotherTask } from './labs.ts';
 import type { SavedPrograms } from './saved-work.ts';
 
-/** A submission, and what is searched in it. */
-export interface Search {
+/** The copy of a submission. */
+export interface Contents {
   readonly files: readonly string[];
   readonly saved: SavedPrograms;
-  /** The file in the lecturer's command, such as `bully.py` or `src/*.java`. */
+  sourceOf(path: string): string;
+  isSkeleton(path: string): boolean;
+}
+
+/** A submission, and what is searched in it. */
+export interface Search extends Contents {
+  /** The file in the command, such as `bully.py` or `src/*.java`. */
   readonly wanted: string;
   readonly assignment: string | undefined;
   readonly commands: Commands;
-  sourceOf(path: string): string;
-  isSkeleton(path: string): boolean;
 }
 
 export interface Choice {

@@ -58,7 +58,6 @@ export function readCanvasSheet(rows: readonly Row[], title: string | undefined,
     fixedRows: [header, points],
     maximum,
     findRows: ({ id }) => matchOneRow(byId.get(id)),
-    findReaders: (file) => byId.get(file.split('_')[1] ?? '') ?? [],
     // Canvas takes the first two numbers of the name as the user and a submitted file, and shows the report under the
     // name of that file. So the report of a zip file is a zip file.
     nameReport({ name, id, fileIds = new Map() }) {

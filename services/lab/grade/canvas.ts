@@ -160,13 +160,13 @@ interface Attempt {
  */
 async function findLatestAttempt(group: Group, wanted: string | undefined): Promise<Attempt> {
   const isCode = ({ file }: CanvasFile): boolean => isSourceName(file) || isZipName(file);
-  const wantedName = basename(wanted ?? '');
+  const isWanted = (file: string): boolean => [file, `${stemOf(file)}.*`].includes(basename(wanted ?? ''));
   // If the command names `lab-1.py`, then `lab-2.py` is another file and not a version.
-  const nameOf = ({ file }: CanvasFile): string => (file === wantedName ? file : originalNameOf(file));
+  const nameOf = ({ file }: CanvasFile): string => (isWanted(file) ? file : originalNameOf(file));
   const hasLateProgram = group.some((each) => each.isLate && isCode(each) && !isLibrary(each.file));
   const files = new Set(group.filter(({ isLate }) => isLate || !hasLateProgram));
   const byName = Map.groupBy([...files].filter(isCode), nameOf);
-  const hasOneProgram = byName.get(wantedName)?.length === 1;
+  const hasOneProgram = [...byName].flatMap(([name, versions]) => (isWanted(name) ? versions : [])).length === 1;
   const rivals: string[] = [];
   for (const [name, versions] of byName) {
     const names = new Set(versions.map(({ file }) => file));

@@ -5,7 +5,6 @@ import type { Program } from '../check/options.ts';
 import { runCheck } from '../check/run-check.ts';
 import type { CheckPlan } from '../check/stages.ts';
 import { StartFailure } from '../failure.ts';
-import { findOlderPythonError } from './python-version.ts';
 import type { Grade } from './scores.ts';
 import { walk } from './walk.ts';
 
@@ -18,13 +17,15 @@ export interface Job {
 
 /** What a check has found so far. It is plain data, so that a container can send it as JSON. */
 export type Update = Partial<
-  Pick<Grade, 'results' | 'outcome' | 'stopReason' | 'fullStopReason' | 'buildOutput' | 'olderPython'> & {
+  Pick<Grade, 'results' | 'outcome' | 'stopReason' | 'fullStopReason' | 'buildOutput'> & {
     readonly progress: string;
   }
 >;
 
 /** A check that `signal` has aborted reports no `outcome`. */
 export type Checker = (job: Job, signal: AbortSignal, report: (update: Update) => void) => Promise<void>;
+
+export const failedBuild = 'the build failed';
 
 interface CheckerOptions {
   readonly jobs: number;
@@ -38,12 +39,11 @@ export const createChecker =
   async ({ plan, program: given, folder }, signal, report) => {
     if (uid !== undefined) changeOwner(folder, uid);
     const program = { ...given, uid, env: uid === undefined ? env : { ...env, HOME: folder } };
-    const outputs: string[] = [];
 
     function onBuild({ problem, output }: BuildResult): void {
       report({ buildOutput: output });
       if (problem !== undefined)
-        report({ outcome: 'not-started', stopReason: 'the build failed', fullStopReason: problem });
+        report({ outcome: 'not-started', stopReason: failedBuild, fullStopReason: problem });
     }
 
     try {
@@ -53,12 +53,8 @@ export const createChecker =
         isGraded: true,
         onProgress: (progress) => report({ progress }),
         onBuild,
-        onStage({ failure }, results) {
-          if (failure !== undefined) outputs.push(failure.output);
-          report({ results });
-        },
+        onStage: (_, results) => report({ results }),
       });
-      report({ olderPython: findOlderPythonError(outputs, program.command, program) });
       if (hasFinished) report({ outcome: 'checked' });
     } catch (error) {
       if (!(error instanceof StartFailure)) throw error;

@@ -1,17 +1,23 @@
-/**
- * The files of a run of `grade`. They have the seed and the scores, so none is written until the last program has ended.
- * All are opened before the first one starts, so that a refusal comes at once.
- */
+/** The files of a run of `grade`. All are opened before the first program starts, so that a refusal comes at once. */
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { usageFailure } from '../failure.ts';
+import { reasonOf, usageFailure } from '../failure.ts';
 import { fileKinds } from '../file-kinds.ts';
-import { locateOutputFolder, type Output, type OutputOptions, openOutput, tryToWrite } from '../output.ts';
+import {
+  describeKeptFiles,
+  locateOutputFolder,
+  type Output,
+  type OutputOptions,
+  openOutput,
+  tryToWrite,
+} from '../output.ts';
 import { findRealFile } from '../real-path.ts';
+import { hasOtherMarks, type ListMarks, listReportedScore, listScores } from './earlier-run.ts';
+import { formatNames } from './file-names.ts';
 import type { GradebookOptions } from './gradebook.ts';
 import type { Submission } from './platforms.ts';
 import type { Summary } from './summary.ts';
-import { listUploadPaths, openUploads } from './uploads.ts';
+import { listUploadPaths, type Messages, openUploads, type WriteFile } from './uploads.ts';
 
 export interface FileFlags extends GradebookOptions {
   readonly csv?: string;
@@ -19,14 +25,13 @@ export interface FileFlags extends GradebookOptions {
   readonly gradebook?: string;
 }
 
-/** Sentences for the lecturer. Each of the `problems` is about a file that was not written, or a score not entered. */
-type Messages = Readonly<Record<'notices' | 'problems', readonly string[]>>;
-
 interface ClassFiles {
   /** Whether the scores or a report of an earlier run would be replaced. */
   readonly hasEarlierRun: boolean;
-  /** The gradebook is filled in only if `graded` is the whole class. */
-  write(table: string, graded: readonly Summary[]): Promise<Messages>;
+  /** Writes a report at once, unless that would replace one. `write` reports any failure. */
+  addReport(summary: Summary): void;
+  /** `graded` is in the order of the submissions. The gradebook is filled in only if it is the whole class. */
+  write(table: string, graded: readonly Summary[]): Promise<Messages & { readonly isComplete: boolean }>;
 }
 
 interface LocatedFiles {
@@ -58,27 +63,52 @@ export function locateClassFiles(flags: FileFlags, path: string, inputs: readonl
   }
 
   async function open(submissions: readonly Submission[]): Promise<ClassFiles> {
-    const reports = new Map(submissions.map((each) => [each, openReport(each)]));
+    const reports = new Map(submissions.map((each) => [each.name, openReport(each)]));
     const uploads = gradebook === undefined ? undefined : await openUploads(gradebook, flags, submissions, options);
-    return {
-      hasEarlierRun: [scores, ...reports.values()].some((output) => output?.hadContent),
-      async write(table, graded) {
-        const failures = [scores && tryToWrite(scores, [table])];
-        const filled =
-          graded.length === submissions.length ? await uploads?.write(graded.map(({ mark }) => mark)) : undefined;
-        for (const { mark, report } of graded) {
-          const output = reports.get(mark.submission);
-          // If the mark of an earlier run stays, so does its report.
-          const stays = 'whyNoMark' in mark && output?.hadContent && filled?.unchanged.has(mark.submission);
-          if (output !== undefined && !stays) failures.push(tryToWrite(output, [report]));
+
+    function addReport({ name, report }: Summary): void {
+      const output = reports.get(name);
+      if (output !== undefined && !existsSync(output.realPath)) tryToWrite(output, [report]);
+    }
+
+    async function write(table: string, graded: readonly Summary[]): ReturnType<ClassFiles['write']> {
+      const failures: string[] = [];
+      const [edited, withMarks]: [(string | undefined)[], string[]] = [[], []];
+      const writeFile: WriteFile = (output, content, keepsOld) => {
+        try {
+          const kept = output.writeQuietly([content], { keepsOld });
+          if (kept !== undefined) (keepsOld ? withMarks : edited).push(kept);
+          return true;
+        } catch (error) {
+          failures.push(reasonOf(error));
+          return false;
         }
-        return {
-          notices: filled?.notices ?? [],
-          problems: [...(filled?.problems ?? []), ...failures.filter((each) => each !== undefined)],
-        };
-      },
-    };
+      };
+      const writeText = (output: Output | undefined, text: string, listMarks: ListMarks): void =>
+        void (output && writeFile(output, text, hasOtherMarks(output, listMarks, listMarks(Buffer.from(text)))));
+
+      writeText(scores, table, listScores);
+      const marks = graded.map(({ score, report }, i) => ({
+        submission: submissions[i] as Submission,
+        report,
+        ...score,
+      }));
+      const filled = graded.length === submissions.length ? await uploads?.write(marks, writeFile) : undefined;
+      for (const { name, report } of graded) writeText(reports.get(name), report, listReportedScore);
+      return {
+        notices: [describeKeptFiles(edited) ?? [], describeKeptMarks(withMarks), filled?.notices ?? []].flat(),
+        problems: [...(filled?.problems ?? []), ...failures],
+        isComplete: failures.length === 0,
+      };
+    }
+
+    return { hasEarlierRun: [scores, ...reports.values()].some((output) => output?.hadContent), addReport, write };
   }
 
   return { realPaths: [scores?.realPath ?? [], realFolder ?? [], uploadPaths].flat(), open };
 }
+
+const describeKeptMarks = (paths: readonly string[]): readonly string[] =>
+  paths.length === 0
+    ? []
+    : [`The last run had marks that this run does not have. They are kept in ${formatNames(paths)}.`];

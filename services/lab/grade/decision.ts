@@ -6,13 +6,13 @@ import { posix } from 'node:path';
 import { formatStartFailure } from '../../common/program/start-failure.ts';
 import { scoreOf } from '../check/stages.ts';
 import { adviseOnLanguage, askToChoose, describeRest, describeUnchecked, formatPaths } from './advice.ts';
+import { lacksPackage } from './errors.ts';
 import { isUnread } from './file-names.ts';
-import { describeVersions } from './python-version.ts';
 import type { Grade } from './scores.ts';
 import type { Alternative, Candidate, Listing } from './source-files.ts';
 
 /** The check of one program. */
-export interface Attempt extends Omit<Grade, 'whyNoMark' | 'hasRun' | 'isOwnScore'> {
+export interface Attempt extends Omit<Grade, 'whyNoMark' | 'isOwnScore'> {
   /** There is none for an alternative, if none was found, or if the commands name no file. */
   readonly candidate?: Candidate | undefined;
   /** The remarks on how the copy was arranged for this program. */
@@ -24,10 +24,6 @@ export type Comparisons = ReadonlyMap<string, Attempt>;
 
 const pointsIn = ({ results }: Attempt): number => scoreOf(results).score;
 export const isFull = (attempt: Attempt): boolean => pointsIn(attempt) === scoreOf(attempt.results).maxScore;
-
-/** The cause may be on the lecturer's side, such as a missing module. */
-export const failsAtStart = ({ results }: Pick<Grade, 'results'>): boolean =>
-  scoreOf(results).score === 0 && results.some(({ startOutput }) => startOutput !== undefined);
 
 /** A program for another task earns no partial score. */
 const counts = (attempt: Attempt): boolean => attempt.candidate?.task !== 'other' || isFull(attempt);
@@ -48,8 +44,6 @@ export function decide(
   const doubt = isFull(best)
     ? undefined
     : (platformDoubt ?? evidence.doubt ?? (listing && findDoubtOfChoice(best, attempts, listing)));
-  const needsOtherLanguage = needsOtherCommand !== undefined || evidence.hasOtherLanguage;
-  const unfinished = doubt === undefined ? undefined : [...attempts, ...comparisons.values()].find(findDoubtOfRun);
   return {
     ...grade,
     remarks: [
@@ -58,12 +52,9 @@ export function decide(
       ...changes,
       ...evidence.remarks,
       ...(doubt === undefined || changes.includes(doubt) ? [] : [doubt]),
-      ...(best.olderPython === undefined ? [] : [describeVersions(best.olderPython.version)]),
     ],
     whyNoMark: doubt ?? findDoubtOfRun(best),
     isOwnScore: isFull(best) || (candidate?.task !== 'doubtful' && !(listing && findOwnElsewhere(listing))),
-    hasRun: best.outcome !== 'not-started' && !failsAtStart(best) && !needsOtherLanguage,
-    olderPython: best.olderPython ?? unfinished?.olderPython,
   };
 }
 
@@ -88,15 +79,16 @@ function discard({ submission, results, remarks, candidate }: Attempt, listing: 
 }
 
 /** A broken old copy has earned 0 points. But a program that this computer could not check may earn more. */
-const isChecked = ({ outcome, olderPython, results }: Attempt): boolean =>
-  outcome === 'checked' &&
-  !olderPython?.mayBeVersion &&
-  !results.some(({ startOutput = '' }) => /\b(?:ModuleNotFoundError|ERR_MODULE_NOT_FOUND)\b/.test(startOutput));
+const isChecked = (attempt: Attempt): boolean =>
+  attempt.startError?.isCertain === true || (attempt.outcome === 'checked' && !missesPackage(attempt));
+
+function missesPackage({ results, outcome, buildOutput = '' }: Attempt): boolean {
+  const outputs = results.flatMap(({ startOutput = '', failure }) => [startOutput, failure?.output ?? '']);
+  return (outcome === 'not-started' ? [buildOutput] : outputs).some(lacksPackage);
+}
 
 interface Evidence {
   readonly doubt: string | undefined;
-  /** Whether a file that raises the doubt is in another language. */
-  readonly hasOtherLanguage: boolean;
   readonly remarks: readonly string[];
 }
 
@@ -119,9 +111,8 @@ function weighAlternatives(alternatives: readonly Alternative[], comparisons: Co
   return {
     doubt:
       better.length > 0
-        ? askToChoose(`${findings.join(' and ')}, which is more than ${best.candidate?.path}`, better)
+        ? askToChoose(`${findings.join(' and ')}, which is more than ${best.candidate?.path}`)
         : describeUnchecked(causes),
-    hasOtherLanguage: causes.some(({ hasOtherLanguage }) => hasOtherLanguage),
     remarks: rest.length === 0 ? [] : [`not checked: ${formatPaths(rest)}`],
   };
 }
@@ -132,10 +123,10 @@ const findOwnElsewhere = ({ alternatives, needsOtherCommand }: Listing): Alterna
 
 /** Why this candidate may deserve another score. */
 function findDoubtOfRun(attempt: Attempt): string | undefined {
-  const { olderPython, stopReason } = attempt;
-  if (olderPython?.mayBeVersion && !isFull(attempt))
-    return `its error may come from the version: ${describeVersions(olderPython.version)}`;
-  return stopReason ?? (failsAtStart(attempt) ? 'the program could not start' : undefined);
+  const { startError, stopReason } = attempt;
+  if (missesPackage(attempt)) return 'the program needs a module or a package that is not installed';
+  if (startError === undefined) return stopReason;
+  return startError.isCertain ? undefined : `${stopReason ?? 'the program could not start'}, perhaps because of the command`;
 }
 
 /** Why the best candidate may not be the student's program. */

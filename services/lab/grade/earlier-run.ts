@@ -1,61 +1,36 @@
-/** Reads the filled gradebook that a run is about to replace. */
-import type { Files } from '../../../shared/simulation/formats/zip.ts';
-import { copyCell, type Sheet } from './sheet.ts';
+/** Finds out whether the file that a run is about to replace has marks which this run lacks. */
+import { readFileSync } from 'node:fs';
+import { decodeText } from '../../../shared/simulation/formats/text.ts';
+import type { Output } from '../output.ts';
 import { cellOf, type Row, readTable } from './table.ts';
 
-export interface EarlierFiles {
-  readonly csv: Uint8Array;
-  readonly reports: Files;
-}
+/** Returns one text for each mark in a file. */
+export type ListMarks = (bytes: Uint8Array) => readonly string[];
 
-interface EarlierMark {
-  readonly text: string;
-  /** Whether all other cells of its row, and the maximum, are as in the gradebook. */
-  readonly fits: boolean;
-}
+export const readRows = (bytes: Uint8Array): readonly Row[] =>
+  readTable(bytes, (reason) => {
+    throw new Error(reason);
+  }).rows;
 
-export interface EarlierRun {
-  /** By the row of the gradebook. */
-  readonly marks: ReadonlyMap<Row, EarlierMark>;
-  /** Whether the files are for another assignment or other students, or cannot be read. */
-  readonly hasOthers: boolean;
-}
+export const listScores: ListMarks = (bytes) =>
+  readRows(bytes)
+    .slice(1)
+    .filter(({ cells }) => !/\bno mark\)?$/.test(cells.at(-1) ?? ''))
+    .map((row) => [0, 1, 2].map((column) => cellOf(row, column)).join());
 
-/**
- * For a submission that gets no mark now. If its program has run, only full marks are certain, because a gradebook
- * does not show whether a lower mark comes from a check that was not finished.
- */
-export const keepsEarlierMark = ({ hasRun }: { readonly hasRun: boolean }, isFull: boolean): boolean =>
-  !hasRun || isFull;
+export const listReportedScore: ListMarks = (bytes) =>
+  decodeText(bytes).match(/^.*: \d+ of \d+ stages? passed.*/) ?? [];
 
-export function readEarlierRun(sheet: Sheet, files: EarlierFiles | undefined): EarlierRun {
-  const nothing = { marks: new Map(), hasOthers: files !== undefined };
-  if (files === undefined) return nothing;
-  let rows: readonly Row[];
+/** A file that cannot be read may have any marks. */
+export function hasOtherMarks(
+  { hadContent, realPath }: Output,
+  listMarks: ListMarks,
+  marks: readonly string[],
+): boolean {
+  const known = new Set(marks);
   try {
-    ({ rows } = readTable(Buffer.from(files.csv), (reason) => {
-      throw new Error(reason);
-    }));
+    return hadContent && listMarks(readFileSync(realPath)).some((mark) => !known.has(mark));
   } catch {
-    return nothing;
+    return true;
   }
-  const { header, students, column, idColumn, written, maximum } = sheet;
-  const markOf = (row: Row | undefined): string => cellOf(row, written.indexOf(column));
-  if (markOf(rows[0]) !== cellOf(header, column)) return nothing;
-
-  const byId = Map.groupBy(students, (row) => cellOf(row, idColumn));
-  const marked = rows.slice(1).filter((row) => markOf(row) !== '' && /\d$/.test(cellOf(row, idColumn)));
-  // Moodle has the maximum in each row, and Canvas in a row of its own.
-  const hasSameMaximum = rows.every((row) => cellOf(row, 0) !== 'Points Possible' || markOf(row) === maximum);
-  const marks = new Map<Row, EarlierMark>();
-  for (const earlier of marked) {
-    const [row, other] = byId.get(cellOf(earlier, idColumn)) ?? [];
-    if (row === undefined || other !== undefined) continue;
-    const isSameRow = written.every(
-      (index, i) =>
-        index === column || [cellOf(row, index), copyCell(sheet, row, index).trim()].includes(cellOf(earlier, i)),
-    );
-    marks.set(row, { text: markOf(earlier), fits: isSameRow && hasSameMaximum });
-  }
-  return { marks, hasOthers: marks.size < marked.length };
 }

@@ -1,5 +1,6 @@
 /** What the name of a submitted file says about it. */
 import { posix } from 'node:path';
+import { isSourceName } from '../../common/program/start-failure.ts';
 import { stemOf } from './entries.ts';
 
 /**
@@ -16,6 +17,16 @@ export function simplifyName(path: string): string {
       .replace(/(?:\(\d+\)|[ -]\d+|[ -]copy|[ -])+$/, '')
       .replaceAll(/[ -]/g, '_') + posix.extname(name)
   );
+}
+
+/** A browser names a second download `Node (1).java`. */
+export const removeDownloadNumber = (path: string): string => path.replace(/ ?\(\d+\)(?=\.\w+$)/, '');
+
+/** `wanted` is the file in the command. Without a command, it is the task's name with `.*`, which fits any language. */
+export function isNamedAs(path: string, wanted: string): boolean {
+  const [name, wantedName] = [simplifyName(path), simplifyName(wanted)];
+  if (!wantedName.endsWith('.*')) return name === wantedName;
+  return isSourceName(name) && stemOf(name).replaceAll('_', '') === stemOf(wantedName).replaceAll('_', '');
 }
 
 export const isLibrary = (path: string): boolean => /^lockstep\.(?:py|mjs|d\.mts)$/.test(simplifyName(path));

@@ -3,35 +3,41 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatStartFailure } from '../../common/program/start-failure.ts';
 import { describeTimeLimit, type Program } from '../check/options.ts';
-import { type CheckPlan, initialResults } from '../check/stages.ts';
+import { type CheckPlan, initialResults, type StageResult, scoreOf } from '../check/stages.ts';
 import { startTimeLimit } from '../check/time-limit.ts';
 import { reasonOf } from '../failure.ts';
 import { withTemporaryFolder } from '../temporary-folder.ts';
 import { arrangeCopy, type NextProgram } from './arrange.ts';
 import { maxSourceBytes } from './by-name.ts';
 import { maxPrograms } from './candidates.ts';
-import type { Checker, Update } from './check-copy.ts';
+import { type Checker, failedBuild, type Update } from './check-copy.ts';
 import { commandInOtherLanguage, resolveOuterPaths } from './commands.ts';
 import { CannotIsolate } from './container/engine.ts';
-import { copySubmission } from './copy.ts';
+import { type Copy, copySubmission } from './copy.ts';
 import { type Attempt, type Comparisons, decide, isFull } from './decision.ts';
 import type { FileEntry } from './entries.ts';
+import { describeError, isStudentsError, readSources, type Sources } from './errors.ts';
 import { isArchive, isDocument, isLibrary, simplifyName } from './file-names.ts';
 import type { Submission } from './platforms.ts';
 import type { Grade } from './scores.ts';
 import type { Listing } from './source-files.ts';
 
-interface GradeOptions {
-  readonly plan: CheckPlan;
-  readonly program: Program;
-  readonly checker: Checker;
+export interface CopyOptions {
   /** Whether a program may use the lecturer's files. */
   readonly isTrusted: boolean;
+  /** The files beside the submission. */
+  readonly looseFiles: readonly FileEntry[];
+}
+
+export interface GradeOptions extends CopyOptions {
+  readonly plan: CheckPlan;
+  readonly program: Program;
+  /** Whether Lockstep chose the program's commands. */
+  readonly isOwnCommand: boolean;
+  readonly checker: Checker;
   /** For each candidate, and for all alternatives together. */
   readonly timeLimitMs: number;
   readonly interrupted: AbortSignal;
-  /** The files beside the submission. */
-  readonly looseFiles: readonly FileEntry[];
   readonly skeletons: readonly string[];
   onProgress(text: string): void;
 }
@@ -39,6 +45,22 @@ interface GradeOptions {
 /** A class may share a file beside its submissions. But any file there except the library may be a submission too. */
 const canBeShared = ({ name, bytes }: FileEntry, isTrusted: boolean): boolean =>
   bytes <= maxSourceBytes && (isTrusted ? !isArchive(name) && !isDocument(name) : isLibrary(name));
+
+/** `root` has the submission, and `folder` also the shared files beside it. */
+type PlacedCopy = Copy & Readonly<Record<'folder' | 'root', string>>;
+
+export const withCopy = <Result>(
+  submission: Submission,
+  { looseFiles, isTrusted }: CopyOptions,
+  signal: AbortSignal,
+  use: (copy: PlacedCopy) => Promise<Result>,
+): Promise<Result> =>
+  withTemporaryFolder('grade', async (folder) => {
+    const root = join(folder, submission.name);
+    mkdirSync(root);
+    await copySubmission({ list: () => looseFiles.filter((file) => canBeShared(file, isTrusted)) }, folder, signal);
+    return use({ ...(await copySubmission(submission, root, signal)), folder, root });
+  });
 
 /**
  * Takes the best score of the candidates, and compares it with the alternatives. An error in one submission ends only
@@ -84,7 +106,7 @@ async function runProgram(
   options: GradeOptions,
   next?: NextProgram,
 ): Promise<{ readonly attempt: Attempt; readonly listing: Listing | undefined }> {
-  const { plan, program, checker, isTrusted, timeLimitMs, interrupted, looseFiles, skeletons, onProgress } = options;
+  const { plan, program, checker, isTrusted, timeLimitMs, interrupted, skeletons, onProgress } = options;
   const timeLimit = startTimeLimit(timeLimitMs);
   const signal = AbortSignal.any([interrupted, timeLimit.signal]);
   let listing: Listing | undefined;
@@ -99,18 +121,16 @@ async function runProgram(
   };
 
   function update({ progress, ...found }: Update & Partial<Attempt>): void {
-    attempt = { ...attempt, ...(found.outcome === 'checked' && { stopReason: undefined }), ...found };
+    const placeOf = ({ stage }: StageResult): number => plan.stages.findIndex(({ name }) => name === stage.name);
+    const results = (found.results ?? attempt.results).toSorted((a, b) => placeOf(a) - placeOf(b));
+    attempt = { ...attempt, ...(found.outcome === 'checked' && { stopReason: undefined }), ...found, results };
     if (progress !== undefined) onProgress(progress);
   }
 
-  async function check(folder: string): Promise<void> {
-    const root = join(folder, submission.name);
-    mkdirSync(root);
-    await copySubmission({ list: () => looseFiles.filter((file) => canBeShared(file, isTrusted)) }, folder, signal);
-    const copy = await copySubmission(submission, root, signal);
-    update({ remarks: [...submission.remarks, ...copy.remarks] });
+  async function check({ folder, root, files, remarks }: PlacedCopy): Promise<void> {
+    update({ remarks: [...submission.remarks, ...remarks] });
     if (signal.aborted) return;
-    const found = arrangeCopy(root, copy.files, program, skeletons, plan.assignment.name, next);
+    const found = arrangeCopy(root, files, program, skeletons, plan.assignment.name, next);
     listing = found.listing;
     update({ changes: found.remarks });
     if ('problem' in found) return update({ outcome: 'not-started', stopReason: formatStartFailure(found.problem) });
@@ -120,11 +140,16 @@ async function runProgram(
       command: resolveOuterPaths(command, original),
       ...(program.build !== undefined && { build: resolveOuterPaths(program.build, original) }),
     };
-    await checker({ plan, program: { ...program, command, ...commands, cwd }, folder }, signal, update);
+    const sources = readSources(cwd);
+    // A program can keep the input of a stage in a file. So nothing that a report shows runs after a hidden stage.
+    const stages = plan.stages.toSorted((a, b) => Number(a.isHidden) - Number(b.isHidden));
+    const job = { plan: { ...plan, stages }, program: { ...program, command, ...commands, cwd }, folder };
+    await checker(job, signal, update);
+    update(describeErrors(attempt, sources, options.isOwnCommand));
   }
 
   try {
-    await withTemporaryFolder('grade', check);
+    await withCopy(submission, options, signal, check);
   } catch (error) {
     if (error instanceof CannotIsolate) throw error;
     update({
@@ -136,4 +161,15 @@ async function runProgram(
     timeLimit.cancel();
   }
   return { attempt, listing };
+}
+
+function describeErrors(attempt: Attempt, sources: Sources, isOwnCommand: boolean): Partial<Attempt> {
+  const { results, stopReason, buildOutput } = attempt;
+  const step = stopReason === failedBuild ? 'build' : 'start';
+  const output = step === 'build' ? buildOutput : results.find((each) => each.startOutput !== undefined)?.startOutput;
+  if (output !== undefined && scoreOf(results).score === 0) {
+    const isCertain = isStudentsError(step, output, sources, isOwnCommand);
+    return { startError: { isCertain, description: describeError(output, sources) } };
+  }
+  return { results: results.map((each) => ({ ...each, crash: describeError(each.failure?.output ?? '', sources) })) };
 }

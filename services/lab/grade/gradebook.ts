@@ -4,13 +4,12 @@
  * compare them. Only a name that looks like a formula is changed.
  */
 import { printable } from '../../../shared/core/text/printable.ts';
-import type { Files } from '../../../shared/simulation/formats/zip.ts';
+import { type Files, writeZip } from '../../../shared/simulation/formats/zip.ts';
 import { endSentence } from '../../../shared/teaching/assignments/failure.ts';
 import { usageFailure } from '../failure.ts';
 import { readCanvasSheet } from './canvas-sheet.ts';
-import { type EarlierFiles, keepsEarlierMark, readEarlierRun } from './earlier-run.ts';
-import { packReport } from './feedback.ts';
-import { formatNames } from './file-names.ts';
+import { type ListMarks, readRows } from './earlier-run.ts';
+import { isZipName } from './file-names.ts';
 import { readMoodleSheet } from './moodle-sheet.ts';
 import type { Submission } from './platforms.ts';
 import { copyCell, type Match, type Sheet } from './sheet.ts';
@@ -25,14 +24,9 @@ import {
   type Table,
 } from './table.ts';
 
-/**
- * `share` is the score as a part of the highest score. `whyNoMark` is a clause. `hasRun` says that the program started,
- * so that a run with another command would not give it a mark either.
- */
-export type Mark = { readonly submission: Submission } & (
-  | { readonly share: number; readonly report: string }
-  | { readonly whyNoMark: string; readonly hasRun: boolean }
-);
+/** `share` is the score as a part of the highest score. `whyNoMark` is a clause. */
+export type Score = { readonly share: number } | { readonly whyNoMark: string };
+export type Mark = { readonly submission: Submission; readonly report: string } & Score;
 
 export interface GradebookOptions {
   /** The title of the marks. */
@@ -46,10 +40,8 @@ export interface Filled {
   readonly reports: Files;
   /** Each student of the gradebook is in one of these counts. */
   readonly counts: Readonly<Record<'entered' | 'kept' | 'empty', number>>;
-  /** The submissions that get no mark now, and keep that of an earlier run. */
-  readonly unchanged: ReadonlySet<Submission>;
-  /** Whether the earlier files have a mark that is neither in the gradebook nor in `csv`. */
-  readonly dropsEarlier: boolean;
+  /** Those of `csv` and of the gradebook, as `listMarks` gives them. */
+  readonly marks: readonly string[];
   /** Sentences about the scores that were not entered. */
   readonly problems: readonly string[];
   /** Other sentences for the lecturer. */
@@ -59,12 +51,12 @@ export interface Filled {
 export interface Gradebook {
   readonly platform: Sheet['platform'];
   readonly title: string;
-  readonly titles: readonly string[];
   /** The separator of the gradebook and of the filled file. */
   readonly separator: string;
   readonly maximum: number;
-  /** A cell that would stay empty gets its mark from `earlier`, the files of the last run. */
-  fill(marks: readonly Mark[], earlier?: EarlierFiles): Promise<Filled>;
+  /** Reads the filled file of any run. */
+  readonly listMarks: ListMarks;
+  fill(marks: readonly Mark[]): Promise<Filled>;
 }
 
 /** Canvas writes EX for an excused student, and N/A for one who cannot get a mark. */
@@ -95,21 +87,22 @@ export function readGradebook(
       `none of its rows can take a score. ${unmatched[0]} Export it and the submissions from one assignment in ${platform}`,
     );
 
-  async function fill(marks: readonly Mark[], earlierFiles?: EarlierFiles): Promise<Filled> {
-    const earlier = readEarlierRun(sheet, earlierFiles);
-    const markOf = new Map(marks.flatMap((mark) => rowsOf.get(mark.submission)?.map((row) => [row, mark]) ?? []));
-    const carried = new Map<Row, string>();
-    for (const [row, { text, fits }] of earlier.marks) {
-      const mark = markOf.get(row);
-      const stays =
-        mark === undefined || ('whyNoMark' in mark && keepsEarlierMark(mark, parseNumber(text) === maximum));
-      if (fits && stays && cellOf(row, column) === '') carried.set(row, text);
-    }
-    const entered = new Map(carried);
+  function listMarksIn(rows: readonly Row[], markColumn: number): readonly string[] {
+    const marked = rows.filter((row) => /\d$/.test(cellOf(row, sheet.idColumn)) && cellOf(row, markColumn) !== '');
+    const title = cellOf(rows[0], markColumn);
+    return marked.map((row) => `${title} ${cellOf(row, sheet.idColumn)} ${parseNumber(cellOf(row, markColumn))}`);
+  }
+  function listMarks(filled: Uint8Array): readonly string[] {
+    const rows = readRows(filled);
+    const markColumn = sheet.written.indexOf(column);
+    return cellOf(rows[0], markColumn) === cellOf(header, column) ? listMarksIn(rows, markColumn) : ['another column'];
+  }
+
+  async function fill(marks: readonly Mark[]): Promise<Filled> {
+    const entered = new Map<Row, string>();
     const reports: Record<string, Uint8Array> = {};
     const problems = unmatched.map((sentence) => `${sentence} Enter its score in ${platform}.`);
     const notices: string[] = [];
-    const unchanged = new Set<Submission>();
     let canReplace = false;
 
     /** Returns whether the cell now agrees with the report. */
@@ -119,11 +112,8 @@ export function readGradebook(
       const place = `line ${row.line} of ${path}`;
       if ('whyNoMark' in mark) {
         const result = old === '' ? 'stays empty' : `keeps the grade ${old}`;
-        if (carried.has(row) || (old !== '' && keepsEarlierMark(mark, parseNumber(old) === maximum)))
-          unchanged.add(mark.submission);
-        if (!carried.has(row))
-          problems.push(endSentence(`${name} gets no mark, so ${place} ${result}: ${mark.whyNoMark}`));
-        return false;
+        problems.push(endSentence(`${name} gets no mark, so ${place} ${result}: ${mark.whyNoMark}`));
+        return old === '';
       }
       const points = Math.min(maximum, Math.round(mark.share * maximum * 100) / 100);
       const score = `${points}`.replace('.', decimalMark);
@@ -141,7 +131,7 @@ export function readGradebook(
     for (const mark of marks) {
       const { name, author } = mark.submission;
       const agreements = (rowsOf.get(mark.submission) ?? []).map((row) => enter(row, mark));
-      if (author === undefined || 'whyNoMark' in mark || !agreements.includes(true)) continue;
+      if (author === undefined || !agreements.includes(true)) continue;
       const file = sheet.nameReport(author);
       if (file === undefined)
         notices.push(
@@ -153,18 +143,6 @@ export function readGradebook(
       problems.push(
         `To enter one new score, clear its cell in ${path}, and grade again. --replace replaces all these grades, also those that you gave by hand.`,
       );
-    if (carried.size > 0) {
-      const names = [...carried].map(([row, text]) => `${cellOf(row, 0)} (${text})`);
-      notices.push(`These marks are from the last run's filled file: ${formatNames(names, 50)}.`);
-    }
-    const isSame = (a: string, b = ''): boolean => a === b || parseNumber(a) === parseNumber(b);
-    for (const [file, report] of Object.entries(earlierFiles?.reports ?? {}))
-      if (sheet.findReaders(file).some((row) => carried.has(row))) reports[file] = report;
-    const dropsEarlier =
-      earlier.hasOthers ||
-      [...earlier.marks].some(
-        ([row, { text }]) => !isSame(text, cellOf(row, column)) && !isSame(text, entered.get(row)),
-      );
     const fixedRows = new Set(sheet.fixedRows);
     const rows = table.rows.filter((row) => fixedRows.has(row) || entered.has(row));
     const cells = rows.map((row) =>
@@ -172,10 +150,16 @@ export function readGradebook(
     );
     const empty = students.filter((row) => !entered.has(row) && cellOf(row, column) === '').length;
     const counts = { entered: entered.size, kept: students.length - entered.size - empty, empty };
-    return { csv: formatTable(table, cells), reports, counts, unchanged, dropsEarlier, problems, notices };
+    const csv = formatTable(table, cells);
+    const allMarks = [...listMarks(Buffer.from(csv)), ...listMarksIn([header, ...students], column)];
+    return { csv, reports, counts, marks: allMarks, problems, notices };
   }
-  return { platform, title: cellOf(header, column), titles: header.cells, separator: table.separator, maximum, fill };
+  return { platform, title: cellOf(header, column), separator: table.separator, maximum, listMarks, fill };
 }
+
+/** The content of the file `name`. Canvas gets a report in a zip file of its own, if the student has submitted one. */
+const packReport = async (name: string, report: string): Promise<Uint8Array> =>
+  isZipName(name) ? writeZip({ 'feedback.txt': Buffer.from(report) }) : Buffer.from(report);
 
 function explainUnknownTable({ rows }: Table): string {
   const first = rows.find((row) => countFilled(row) > 1) ?? rows[0];

@@ -71,7 +71,7 @@ export function readMoodleSheet(
     // The importer expects the titles in the first line.
     fixedRows: rows.slice(rows.indexOf(header)),
     maximum,
-    ...createMatcher(sheet, column, authors),
+    findRows: createMatcher(sheet, column, authors),
     // Moodle reads the participant or the group from the second part of the name. The default group has no id.
     nameReport: ({ name, id }) =>
       id === '' ? undefined : `${wordsOf(name).join(' ')}_${id}_assignsubmission_file_feedback.txt`,
@@ -145,7 +145,7 @@ function createMatcher(
   { header, students, refuse }: Worksheet,
   marksColumn: number,
   authors: readonly Author[],
-): Pick<Sheet, 'findRows' | 'findReaders'> {
+): Sheet['findRows'] {
   const byId = Map.groupBy(students, idOf);
   const byText = header.cells
     .slice(0, marksColumn)
@@ -196,16 +196,5 @@ function createMatcher(
     return fits ? { rows: [row] } : { doubt: `its id is in line ${row.line}, but the name there is "${listed}"` };
   }
 
-  return {
-    findRows: groupColumn === undefined ? matchStudent : (author) => matchGroup(author, groupColumn),
-    findReaders(file) {
-      const [name, id] = file.split('_');
-      if (groupColumn === undefined) return byId.get(id) ?? [];
-      // The file has only the words of the group's name, which several groups may share.
-      const author = authors.find((each) => each.id === id);
-      return author === undefined
-        ? students.filter((row) => wordsOf(toFileName(cellOf(row, groupColumn))).join(' ') === name)
-        : findNamed(author, groupColumn);
-    },
-  };
+  return groupColumn === undefined ? matchStudent : (author) => matchGroup(author, groupColumn);
 }

@@ -12,10 +12,10 @@ import { isSourceName } from '../../common/program/start-failure.ts';
 import { looksLikeProgram, maxSourceBytes } from './by-name.ts';
 import { copyLimits } from './copy.ts';
 import { type Entry, openZip, stemOf } from './entries.ts';
-import { isDocument, isLibrary, isOtherArchive, isPackageFolder, isZipName, simplifyName } from './file-names.ts';
+import { isDocument, isLibrary, isNamedAs, isOtherArchive, isPackageFolder, isZipName, simplifyName } from './file-names.ts';
 import { findOnlyCandidate } from './labs.ts';
 
-/** The file that the command names, such as `ring.py`. */
+/** The file that the command names, such as `ring.py`, or else `ring.*`. */
 type Wanted = string | undefined;
 
 const maxDepth = 8;
@@ -33,7 +33,7 @@ function listOwn(entry: Entry): readonly Entry[] {
 const isHandout = (entry: Entry): boolean => listOwn(entry).some(({ name }) => name === mainFileName);
 
 const isWanted = ({ kind, name }: Entry, wanted: Wanted): boolean =>
-  kind === 'file' && wanted !== undefined && simplifyName(name) === simplifyName(wanted);
+  kind === 'file' && wanted !== undefined && isNamedAs(name, wanted);
 
 export async function holdsProgram(entry: Entry, wanted: Wanted, depth = 0): Promise<boolean> {
   const { kind, name } = entry;
@@ -44,7 +44,7 @@ export async function holdsProgram(entry: Entry, wanted: Wanted, depth = 0): Pro
   }
   if (isZipName(name) || isOtherArchive(name) || isWanted(entry, wanted)) return true;
   const simple = simplifyName(name);
-  const isSource = isSourceName(simple) && !isLibrary(name) && extname(simple) === extname(wanted ?? simple);
+  const isSource = isSourceName(simple) && !isLibrary(name) && ['.*', extname(simple)].includes(extname(wanted ?? simple));
   if (kind !== 'file' || !isSource || entry.bytes > maxSourceBytes) return false;
   return looksLikeProgram(await readBytes(entry.read()).then(decodeText, () => ''));
 }
@@ -118,7 +118,7 @@ async function findClassIn(
   // A student's program may have old versions and tests beside it.
   if (programs.some((each) => isWanted(each, wanted)) || hasProgramsOfAssignments(programs)) return undefined;
   const paths = await Array.fromAsync(programs, (each) => listProgramPaths(each, wanted));
-  const candidates = paths.flat().filter((path) => simplifyName(path) === simplifyName(wanted ?? '')).length;
+  const candidates = paths.flat().filter((path) => isNamedAs(path, wanted ?? '')).length;
   return { path: entry.name, names: programs.map(({ name }) => name), candidates };
 }
 

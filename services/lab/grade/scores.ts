@@ -5,7 +5,14 @@ import { type Cells, formatCsv } from '../../../shared/simulation/formats/csv.ts
 import { maskStrayBytes } from '../../../shared/simulation/formats/text.ts';
 import type { Stage } from '../../../shared/teaching/assignments/types.ts';
 import { pointsOf, type StageResult, scoreOf } from '../check/stages.ts';
-import type { OlderPythonError } from './python-version.ts';
+import { findErrorLine } from './errors.ts';
+
+interface StartError {
+  /** Whether the cause is in the submission, so that its score is certain. */
+  readonly isCertain: boolean;
+  /** It quotes nothing that the program chose. */
+  readonly description: string | undefined;
+}
 
 export interface Grade {
   readonly submission: string;
@@ -20,26 +27,24 @@ export interface Grade {
   readonly whyNoMark?: string | undefined;
   /** False if the score may be that of a program for another task. */
   readonly isOwnScore: boolean;
-  /** Whether the command started the student's best program. If not, that may be in another language. */
-  readonly hasRun: boolean;
-  readonly olderPython?: OlderPythonError | undefined;
+  /** Set if the build failed, or the program failed before its first answer. */
+  readonly startError?: StartError | undefined;
   readonly remarks: readonly string[];
   readonly buildOutput?: string;
 }
 
 /** The reason why the check stopped, or else the first failure. The remarks on the submission follow in brackets. */
 export function noteOf(grade: Grade): string {
-  const { results, stopReason, fullStopReason = stopReason, olderPython, whyNoMark, remarks = [] } = grade;
+  const { results, stopReason, fullStopReason = stopReason, whyNoMark, remarks = [] } = grade;
   const failed = results.find((result) => result.failure !== undefined);
   const failure = failed?.failure;
   const finding =
     fullStopReason ??
     (failure && `${failure.trial.stage}, seed ${failure.trial.seed}: ${failure.invariant}: ${failure.message}`);
   // The failure of a program that cannot start already names its error.
-  const isNamed = stopReason === undefined && failed?.startOutput !== undefined;
-  const error = olderPython === undefined || isNamed ? [] : [olderPython.line];
+  const error = (failed?.startOutput === undefined && findErrorLine(failure?.output ?? '')) || [];
   const decision = whyNoMark === undefined ? [] : ['no mark'];
-  const about = [...error, ...remarks, ...decision].join('; ');
+  const about = [error, remarks, decision].flat().join('; ');
   return printable(finding === undefined ? about : about === '' ? finding : `${finding} (${about})`);
 }
 

@@ -22,8 +22,6 @@ export interface Sheet {
   findRows(author: Author): Match;
   /** The name of the author's file in the upload of feedback, if the platform can take a report. */
   nameReport(author: Author): string | undefined;
-  /** The students who get a file of `nameReport`. */
-  findReaders(file: string): readonly Row[];
 }
 
 /**

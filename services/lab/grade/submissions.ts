@@ -62,7 +62,7 @@ export async function openSubmissions(path: string, options: ClassOptions = {}):
     if (isFolder(path)) {
       const folder = realpathSync(path);
       const entries = listFolder(folder).filter(
-        ({ name, ...entry }) => 'target' in entry || !options.ignored?.includes(join(folder, name)),
+        ({ name, ...entry }) => 'target' in entry || !isIgnored(join(folder, name), options),
       );
       top = { name: basename(resolve(path)), path, folder, entries };
     } else {
@@ -86,6 +86,10 @@ export async function openSubmissions(path: string, options: ClassOptions = {}):
     throw usageFailure(printableLines(message).join('\n'));
   }
 }
+
+/** The earlier content of `scores.csv` is kept as `scores-old.csv`. */
+const isIgnored = (path: string, { ignored = [] }: ClassOptions): boolean =>
+  [path, path.replace(/-old(?:-\d+)?(?=(?:\.\w+)?$)/, '')].some((each) => ignored.includes(each));
 
 const isVisible = ({ name }: Entry): boolean => !name.startsWith('.');
 

@@ -1,4 +1,4 @@
-/** What is kept of a grade until the class is finished. The grade itself holds the whole history of each failure. */
+/** What is kept of a grade until the class is finished, as plain data. The grade itself holds the whole history of each failure. */
 import { printable } from '../../../shared/core/text/printable.ts';
 import type { Failure } from '../../../shared/teaching/assignments/types.ts';
 import { formatReplayCommand } from '../check/commands.ts';
@@ -7,66 +7,63 @@ import type { Program } from '../check/options.ts';
 import { formatTextReport, type Report } from '../check/reports.ts';
 import { type CheckPlan, scoreOf } from '../check/stages.ts';
 import { findWantedFile } from './commands.ts';
-import { failsAtStart } from './decision.ts';
-import type { Mark } from './gradebook.ts';
+import type { Score } from './gradebook.ts';
 import { toGradescope } from './gradescope.ts';
-import type { Submission } from './platforms.ts';
 import { formatCsvRow, type Grade, noteOf } from './scores.ts';
 import type { Layout } from './submissions.ts';
 
-interface SummaryFlags {
+export interface SummaryFlags {
   readonly reveal?: boolean;
+  readonly trust?: boolean;
   readonly gradebook?: string;
   readonly layout?: Layout;
+  /** The folder of a lecturer's assignment, as it was typed. */
+  readonly assignmentPath: string | undefined;
 }
 
 export interface Summary {
-  readonly mark: Mark;
+  readonly name: string;
+  readonly score: Score;
   readonly report: string;
   /** For the table of scores. */
   readonly row: string;
   /** For the terminal. */
   readonly line: string;
   readonly json: object;
-  /** `fails` means that the program ended before its first answer, for which the command may be to blame. */
+  /** `fails` means that the program ended before its first answer, and the command may be to blame. */
   readonly start: 'none' | 'fails' | 'works';
-  readonly olderPython: string | undefined;
+  readonly hasPythonError: boolean;
   /** What went wrong in Lockstep or on the machine. */
   readonly problem: string | undefined;
 }
 
-function describeStart(grade: Grade): Summary['start'] {
-  if (grade.outcome === 'not-started' || grade.outcome === 'broke-off') return 'none';
-  return failsAtStart(grade) ? 'fails' : 'works';
+function describeStart({ outcome, startError }: Grade): Summary['start'] {
+  if (startError?.isCertain) return 'works';
+  if (outcome === 'not-started' || outcome === 'broke-off') return 'none';
+  return startError === undefined ? 'works' : 'fails';
 }
 
-export function summarise(
-  submission: Submission,
-  grade: Grade,
-  plan: CheckPlan,
-  program: Program,
-  flags: SummaryFlags,
-): Summary {
-  const { submission: name, results, stopReason = '', fullStopReason = stopReason, whyNoMark, hasRun } = grade;
+/** There is no `program` if no commands were found for the submission. */
+export function summarise(grade: Grade, plan: CheckPlan, program: Program | undefined, flags: SummaryFlags): Summary {
+  const { submission: name, results, stopReason = '', fullStopReason = stopReason, whyNoMark } = grade;
   const { score, maxScore } = scoreOf(results);
   const note = noteOf(grade);
   const report: Report = {
     ...grade,
     assignment: plan.assignment.name,
     stopReason: flags.reveal ? fullStopReason : stopReason,
-    hidesOutput: !flags.reveal,
+    // A build and a first start know no seed, and in a container they can read nothing secret.
+    hidesOutput: flags.trust === true && !flags.reveal,
     whyNoMark: flags.gradebook === undefined ? undefined : whyNoMark,
-    replayCommandOf: flags.reveal
-      ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program)
-      : undefined,
+    replayCommandOf:
+      flags.reveal && program !== undefined
+        ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program, flags.assignmentPath)
+        : undefined,
   };
-  const text = formatTextReport(report);
   return {
-    mark:
-      whyNoMark === undefined
-        ? { submission, share: score / (maxScore || 1), report: text }
-        : { submission, whyNoMark, hasRun },
-    report: text,
+    name,
+    score: whyNoMark === undefined ? { share: score / (maxScore || 1) } : { whyNoMark },
+    report: formatTextReport(report),
     row: formatCsvRow(grade, plan.firstSeed),
     line: printable(`${score}/${maxScore}  ${name}  ${note}`.trimEnd()),
     json: {
@@ -77,10 +74,10 @@ export function summarise(
       whyNoMark: whyNoMark === undefined ? null : printable(whyNoMark),
       stages: results.map((result) => stageToJson(result)),
       buildOutput: grade.buildOutput,
-      ...(flags.layout === 'single' && { gradescope: toGradescope(grade, report, findWantedFile(program)) }),
+      ...(flags.layout === 'single' && { gradescope: toGradescope(grade, report, program && findWantedFile(program)) }),
     },
     start: describeStart(grade),
-    olderPython: grade.olderPython?.version,
+    hasPythonError: results.some(({ failure }) => /^ *File ".*\.py", line .*^\w*Error\b/ms.test(failure?.output ?? '')),
     problem:
       grade.outcome === 'broke-off'
         ? `The check of ${name} broke off, so its score is not valid: ${fullStopReason}`

@@ -1,13 +1,13 @@
 /** The two files that go back to Moodle or Canvas. They are written beside the gradebook, which stays as it is. */
-import { readFileSync } from 'node:fs';
 import { pluralise } from '../../../shared/core/text/plural.ts';
-import { type Files, writeZip } from '../../../shared/simulation/formats/zip.ts';
+import { writeZip } from '../../../shared/simulation/formats/zip.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
+import { anyContent } from '../file-kinds.ts';
 import { readStart } from '../input.ts';
-import { type FileKind, type Output, type OutputOptions, openOutput, refuseForeignFile } from '../output.ts';
+import { type Output, type OutputOptions, openOutput } from '../output.ts';
+import { hasOtherMarks } from './earlier-run.ts';
 import { stemOf } from './entries.ts';
-import { readFeedback } from './feedback.ts';
-import { type Filled, type GradebookOptions, type Mark, readGradebook } from './gradebook.ts';
+import { type GradebookOptions, type Mark, readGradebook } from './gradebook.ts';
 import type { Submission } from './platforms.ts';
 
 const maxGradebookBytes = 50e6;
@@ -22,7 +22,7 @@ const advice = {
 /** Moodle's form assumes commas. */
 const moodleSeparators: Readonly<Record<string, string>> = { ';': 'Semicolon', '\t': 'Tab' };
 
-const endings = { csv: '-filled.csv', zip: '-feedback.zip', oldCsv: '-filled-old.csv', oldZip: '-feedback-old.zip' };
+const endings = { csv: '-filled.csv', zip: '-feedback.zip' };
 
 /** The gradebook, and the files that may be written beside it. */
 export const listUploadPaths = (gradebook: string): readonly string[] => [
@@ -30,31 +30,14 @@ export const listUploadPaths = (gradebook: string): readonly string[] => [
   ...Object.values(endings).map((ending) => stemOf(gradebook) + ending),
 ];
 
-const findFirstWord = (start: string): string | undefined => /\p{L}+/u.exec(start)?.[0];
+/** Sentences for the lecturer. Each of the `problems` is about a file that was not written, or a score not entered. */
+export type Messages = Readonly<Record<'notices' | 'problems', readonly string[]>>;
 
-/** A filled gradebook begins with the same title as `header`, the first row of the gradebook. */
-const filledGradebookKind = (header: readonly string[]): FileKind => ({
-  noun: 'a filled gradebook',
-  matches: (start) => findFirstWord(start) === findFirstWord(header.join()),
-});
-
-/** `readEarlierReports` checks the rest. */
-const feedbackKind: FileKind = { noun: 'a zip file of reports', matches: (start) => start.startsWith('PK') };
-
-const readEarlierFile = ({ hadContent, realPath }: Output): Buffer | undefined =>
-  hadContent ? readFileSync(realPath) : undefined;
-
-/** Throws if Lockstep has not written the file. */
-async function readEarlierReports(output: Output): Promise<Files> {
-  const zip = readEarlierFile(output);
-  return zip === undefined ? {} : ((await readFeedback(zip)) ?? refuseForeignFile(output.path, feedbackKind));
-}
+/** Returns whether the file was written. */
+export type WriteFile = (output: Output, content: string | Uint8Array, keepsOld: boolean) => boolean;
 
 interface Uploads {
-  /** Returns sentences for the lecturer. Each of the `problems` is about a score that was not entered. */
-  write(
-    marks: readonly Mark[],
-  ): Promise<Readonly<Record<'notices' | 'problems', readonly string[]>> & Pick<Filled, 'unchanged'>>;
+  write(marks: readonly Mark[], writeFile: WriteFile): Promise<Messages>;
 }
 
 /** Reads the gradebook before any program runs, so that a wrong file is refused at once. */
@@ -71,36 +54,24 @@ export async function openUploads(
   } catch (error) {
     throw usageFailure(`${gradebook} cannot be read: ${reasonOf(error)}`);
   }
-  const { platform, title, titles, separator, maximum, fill } = readGradebook(bytes, gradebook, options, submissions);
-  const open = (ending: string, kind: FileKind): Output => openOutput(stemOf(gradebook) + ending, kind, outputOptions);
-  const files = {
-    csv: open(endings.csv, filledGradebookKind(titles)),
-    zip: open(endings.zip, feedbackKind),
-    oldCsv: open(endings.oldCsv, filledGradebookKind(titles)),
-    oldZip: open(endings.oldZip, feedbackKind),
-  };
-  const [oldCsv, oldZip] = [files.csv, files.zip].map(readEarlierFile);
-  const oldReports = await readEarlierReports(files.zip);
-  await readEarlierReports(files.oldZip);
+  const { platform, title, separator, maximum, listMarks, fill } = readGradebook(
+    bytes,
+    gradebook,
+    options,
+    submissions,
+  );
+  const open = (ending: string): Output => openOutput(stemOf(gradebook) + ending, anyContent, outputOptions);
+  const files = { csv: open(endings.csv), zip: open(endings.zip) };
   const option = platform === 'Moodle' ? moodleSeparators[separator] : undefined;
   const choice = option === undefined ? '' : ` (choose the separator "${option}")`;
   return {
-    async write(marks) {
-      const { csv, reports, counts, unchanged, dropsEarlier, problems, notices } = await fill(
-        marks,
-        oldCsv && { csv: oldCsv, reports: oldReports },
-      );
+    async write(marks, writeFile) {
+      const { csv, reports, counts, problems, notices, marks: filledMarks } = await fill(marks);
+      const keepsOld = hasOtherMarks(files.csv, listMarks, filledMarks);
       const zip = await writeZip(reports);
-      if (dropsEarlier && oldCsv) files.oldCsv.write([oldCsv]);
-      if (dropsEarlier && oldZip) files.oldZip.write([oldZip]);
-      files.csv.write([csv]);
-      files.zip.write([zip]);
+      if (!writeFile(files.csv, csv, keepsOld) || !writeFile(files.zip, zip, keepsOld))
+        return { notices: [], problems };
       const summary = [
-        ...(dropsEarlier
-          ? [
-              `The last run wrote marks that the new ${files.csv.path} does not have. Its file is now ${files.oldCsv.path}.`,
-            ]
-          : []),
         `Column "${title}" (${pluralise(maximum, 'point')}): ${pluralise(counts.entered, 'mark')} entered, ${counts.kept} kept, ${counts.empty} left empty.`,
         ...(counts.entered === 0
           ? ['There is no new mark to upload.']
@@ -109,7 +80,7 @@ export async function openUploads(
               advice[platform],
             ]),
       ];
-      return { notices: [...notices, ...summary], problems, unchanged };
+      return { notices: [...notices, ...summary], problems };
     },
   };
 }

@@ -1,31 +1,27 @@
 /** `lockstep grade`: checks every submission of a class with the same seeds, and writes the scores as CSV. */
 
 import { isAscii } from 'node:buffer';
+import { resolve } from 'node:path';
 import { type Command, Option } from 'commander';
-import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { printable } from '../../../../shared/core/text/printable.ts';
 import { programOf } from '../../../starter/kit.ts';
 import { languages, pagePython } from '../../../starter/languages.ts';
 import { openAssignment, readStarterFile } from '../../check/assignment.ts';
 import { listAssignmentFiles, listProgramFiles } from '../../check/inputs.ts';
-import {
-  addSharedOptions,
-  chooseSeed,
-  type Program,
-  programSettingsOf,
-  type SharedFlags,
-} from '../../check/options.ts';
-import type { CheckPlan } from '../../check/stages.ts';
+import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
 import { exitCodes, usageFailure } from '../../failure.ts';
 import { type Checker, createChecker, selectSystemVariables } from '../../grade/check-copy.ts';
 import { type FileFlags, locateClassFiles } from '../../grade/class-files.ts';
-import { findWantedFile, isPythonOrNode, listNamedFolders } from '../../grade/commands.ts';
+import { findWantedFile, listNamedFolders } from '../../grade/commands.ts';
 import { createContainerChecker } from '../../grade/container/checker.ts';
 import { prepareImage } from '../../grade/container/image.ts';
-import { gradeSubmission } from '../../grade/grade-submission.ts';
+import { stemOf } from '../../grade/entries.ts';
+import { FinishedSubmissions } from '../../grade/finished.ts';
+import { gradeClass } from '../../grade/grade-class.ts';
+import { describeOlderPython } from '../../grade/python-version.ts';
 import { formatCsvHeader } from '../../grade/scores.ts';
 import { type Layout, layouts, openSubmissions } from '../../grade/submissions.ts';
-import { type Summary, summarise } from '../../grade/summary.ts';
+import type { Summary } from '../../grade/summary.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { integerIn, parseTimeoutOption } from '../../options.ts';
 import { jobsOf } from '../../parallel/threads.ts';
@@ -46,33 +42,34 @@ const defaultTimeLimitMs = 300_000;
 const excelAdvice =
   'To see the accents in Excel, open the scores with Data > From Text/CSV, and choose "65001: Unicode (UTF-8)".';
 
-/** `versions` has one item for each program. */
-const formatPythonWarning = (versions: readonly string[], { trust }: Flags): string =>
-  `Warning: ${pluralise(versions.length, 'program')} ended with an error under Python ${versions[0]}. The web UI has Python ${pagePython}. If your students used it, grade again with ${trust ? `Python ${pagePython} or newer` : `--image python:${pagePython}`}.`;
-
-const noStart =
-  "No submission could be started, so no file was written. Check the command, which runs in each submission's folder.";
-const containerAdvice = `The container has python3, node, java, gcc and make. For another language or version, name an image, as in --image python:${pagePython}.`;
+const noStart = 'No submission could be started, so no file was written.';
+const commandAdvice = "Check the command, which runs in each submission's folder.";
+const containerAdvice =
+  'The container has python3, node, java, gcc and make. For another language or a package, name an image with --image.';
 
 const examples = `
 Examples:
-  npx lockstep grade bully submissions --csv scores.csv -- python3 bully.py
-  npx lockstep grade ./my-lab export.zip --csv scores.csv --reports feedback -- node my-lab.mjs
-  npx lockstep grade ring export.zip --csv scores.csv --gradebook grades.csv -- python3 ring.py
-  npx lockstep grade bully export.zip --build "javac Bully.java" -- java Bully
+  npx lockstep grade bully submissions --csv scores.csv
+  npx lockstep grade ./my-lab export.zip --csv scores.csv --reports feedback
+  npx lockstep grade ring export.zip --csv scores.csv --gradebook grades.csv
+  npx lockstep grade bully export.zip --build "g++ -o bully bully.cpp" -- ./bully
 
-Each submission runs in its own Docker container, which has no network and none of your files.
+Without a command, each submission runs in its own language: Python, JavaScript, Java or C.
+It gets its own Docker container, which has no network and none of your files.
 `;
 
 export function registerGrade(program: Command): void {
   const command = program
     .command('grade')
     .description('check a folder or a zip file of submissions, and write their scores as CSV')
-    .usage('<assignment> <folder> [options] -- COMMAND...')
+    .usage('<assignment> <folder> [options] [-- COMMAND...]')
     .addHelpText('before', examples)
     .argument('<assignment>', 'the name of an assignment, or the path of its folder')
     .argument('<folder>', 'a folder or a zip file, such as an export of Moodle, Canvas, Blackboard or Gradescope')
-    .argument('<command...>', 'the command that starts one node; it runs in a copy of the submission')
+    .argument(
+      '[command...]',
+      "the command that starts one node, in a copy of each submission (default: that of the submission's language)",
+    )
     .option('--csv <file>', 'write the scores to this file (default: standard output)')
     .option('--reports <folder>', 'write a report for each student to this folder')
     .option(
@@ -96,7 +93,7 @@ export function registerGrade(program: Command): void {
     .addOption(
       new Option(
         '--image <name>',
-        `a Docker image with another language or version, such as python:${pagePython} (default: Debian's Python, Java and C, and Node)`,
+        `a Docker image with another language or a package, such as golang (default: Python ${pagePython}, Node, Java and C)`,
       ).conflicts('trust'),
     )
     .option('--trust', 'run the programs without Docker; they can then use your files and your network')
@@ -104,7 +101,8 @@ export function registerGrade(program: Command): void {
   addSharedOptions(command, 'random').action(gradeAll);
 }
 
-function refuseStrayOptions(flags: Flags): void {
+function refuseStrayOptions(words: readonly string[], flags: Flags): void {
+  if (flags.build !== undefined && words.length === 0) throw usageFailure('--build needs a command after --.');
   for (const option of ['column', 'replace'] as const)
     if (flags[option] !== undefined && flags.gradebook === undefined)
       throw usageFailure(`--${option} needs --gradebook.`);
@@ -112,33 +110,63 @@ function refuseStrayOptions(flags: Flags): void {
     throw usageFailure('--uid needs --trust, and only root can use it.');
 }
 
-function chooseChecker(program: Program, flags: Flags): Checker {
+function prepareChecker(needsCompilers: boolean, flags: Flags): { readonly checker: Checker; readonly image?: string } {
   if (flags.trust)
-    return createChecker({ jobs: jobsOf(flags), env: selectSystemVariables(process.env), uid: flags.uid });
-  const image = prepareImage({ needsCompilers: !isPythonOrNode(program), base: flags.image });
-  return createContainerChecker(image, flags.jobs);
+    return { checker: createChecker({ jobs: jobsOf(flags), env: selectSystemVariables(process.env), uid: flags.uid }) };
+  const image = prepareImage({ needsCompilers, base: flags.image });
+  return { checker: createContainerChecker(image, flags.jobs), image };
 }
 
 async function gradeAll(typed: string, path: string, words: readonly string[], flags: Flags): Promise<void> {
   const { json = false, reveal = false, trust = false, timeLimit = defaultTimeLimitMs } = flags;
-  refuseStrayOptions(flags);
+  refuseStrayOptions(words, flags);
   const opened = openAssignment(typed);
   const { assignment } = opened;
-  const program = programSettingsOf(words, flags, path);
-  const located = locateClassFiles(flags, path, [...listAssignmentFiles(opened), ...listProgramFiles(program)]);
-  const plan: CheckPlan = {
-    assignment,
-    stages: assignment.stages,
-    firstSeed: chooseSeed(flags.seed ?? 'random'),
-    seeds: flags.seeds,
-    keepsGoing: true,
-    shrinks: reveal && (flags.reports ?? flags.gradebook) !== undefined,
-  };
-  const skeletons = languages.map((language) => programOf(assignment, language, readStarterFile).text);
+  const { command, build, ...settings } = programSettingsOf(words, flags, path);
+  const commands = words.length === 0 ? undefined : { command, ...(build !== undefined && { build }) };
+  const inputs = [...listAssignmentFiles(opened), ...(commands ? listProgramFiles(commands) : [])];
+  const located = locateClassFiles(flags, path, inputs);
+  const starters = languages.map((language) => programOf(assignment, language, readStarterFile));
+  const task = { assignment: assignment.name, programs: starters.map(({ name }) => name) };
   const showProgress = createProgressLine(json);
   // Standard output may have the scores, and then has nothing else.
   const tell = (text: string): void => (flags.csv === undefined || json ? console.error : console.log)(printable(text));
-  const header = formatCsvHeader(plan.stages);
+
+  const { submissions, looseFiles, notices } = await openSubmissions(path, {
+    ignored: located.realPaths,
+    wanted: commands ? findWantedFile(commands) : `${stemOf(task.programs[0] ?? '')}.*`,
+    namedFolders: commands ? listNamedFolders(commands) : [],
+    layout: flags.layout,
+  });
+  for (const notice of notices) tell(notice);
+  const files = await located.open(submissions);
+  const { csv, reports, gradebook, column, replace, jobs, json: _, ...scoring } = flags;
+  const outputs = { hasGradebook: gradebook !== undefined, shrinks: reveal && (reports ?? gradebook) !== undefined };
+  const finished = new FinishedSubmissions(
+    [resolve(path), assignment, commands, Object.entries(scoring).toSorted(), outputs],
+    chooseSeed(flags.seed ?? 'random'),
+  );
+  const { firstSeed } = finished;
+  const { stages } = assignment;
+  const interrupted = createInterruptSignal();
+  const graded = gradeClass(submissions, {
+    plan: { assignment, stages, firstSeed, seeds: flags.seeds, keepsGoing: true, shrinks: outputs.shrinks },
+    commands,
+    settings,
+    task,
+    flags: { ...flags, assignmentPath: opened.path },
+    finished,
+    isTrusted: trust,
+    timeLimitMs: timeLimit,
+    interrupted,
+    looseFiles,
+    skeletons: starters.map(({ text }) => text),
+    prepareChecker: (needsCompilers) => prepareChecker(needsCompilers, flags),
+    onProgress: (text) => showProgress(printable(text)),
+    onNotice: tell,
+  });
+
+  const header = formatCsvHeader(stages);
   const summaries: Summary[] = [];
   let printed = 0;
 
@@ -150,60 +178,39 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
     }
   }
 
-  const { submissions, looseFiles, notices } = await openSubmissions(path, {
-    ignored: located.realPaths,
-    wanted: findWantedFile(program),
-    namedFolders: listNamedFolders(program),
-    layout: flags.layout,
-  });
-  for (const notice of notices) tell(notice);
-  const files = await located.open(submissions);
-  const checker = chooseChecker(program, flags);
-  const interrupted = createInterruptSignal();
-  const options = {
-    plan,
-    program,
-    checker,
-    isTrusted: trust,
-    timeLimitMs: timeLimit,
-    interrupted,
-    looseFiles,
-    skeletons,
-  };
-  for (const [index, each] of submissions.entries()) {
-    const onProgress = (text: string): void =>
-      showProgress(printable(`${index + 1} of ${submissions.length}: ${each.name}, ${text}`));
-    onProgress('starting');
-    const grade = await gradeSubmission(each, { ...options, onProgress }).finally(() => showProgress(''));
-    if (interrupted.aborted) break;
-    summaries.push(summarise(each, grade, plan, program, flags));
+  for await (const summary of graded) {
+    summaries.push(summary);
+    // With --reveal, a report has the seed, and with --trust, the next program could read it.
+    if (summary.start === 'works' && !(trust && reveal)) files.addReport(summary);
     // Redirected output may go to a file, in which the next program could read the seed.
     if (process.stdout.isTTY) printNewScores();
   }
   printNewScores();
 
-  const olderPythons = summaries.flatMap(({ olderPython }) => olderPython ?? []);
-  if (olderPythons.length > 0) tell(formatPythonWarning(olderPythons, flags));
+  const hasPythonError = trust && summaries.some((each) => each.hasPythonError);
+  const warning = hasPythonError ? describeOlderPython(commands?.command) : undefined;
+  if (warning !== undefined) tell(warning);
   const table = header + summaries.map(({ row }) => row).join('');
   // A program that fails at once deserves a report, but a class of them must not replace the scores of a run that worked.
   const hasStartedAny = summaries.some(({ start }) => start === 'works' || (start === 'fails' && !files.hasEarlierRun));
   const keepsEarlierRun = interrupted.aborted && files.hasEarlierRun;
   const written = hasStartedAny && !keepsEarlierRun ? await files.write(table, summaries) : undefined;
   for (const notice of written?.notices ?? []) tell(notice);
-  const problems = [...summaries.flatMap(({ problem }) => problem ?? []), ...(written?.problems ?? [])];
+  const brokenOff = summaries.flatMap(({ problem }) => problem ?? []);
+  const problems = [...brokenOff, ...(written?.problems ?? [])];
   for (const problem of problems) console.error(printable(problem));
   if (problems.length > 0) process.exitCode = exitCodes.failed;
   if (interrupted.aborted) {
     if (keepsEarlierRun) console.error('Grading was interrupted, so the files of the last run stay as they are.');
     process.exitCode = exitCodes.interrupted;
   } else if (!hasStartedAny) {
-    console.error(trust || flags.image !== undefined ? noStart : `${noStart}\n${containerAdvice}`);
+    const advice = commands === undefined ? [] : [commandAdvice, ...(trust || flags.image ? [] : [containerAdvice])];
+    console.error([noStart, ...advice].join('\n'));
     process.exitCode = exitCodes.usage;
   } else if (!json && !isAscii(Buffer.from(table))) tell(excelAdvice);
-  const result = {
-    assignment: assignment.name,
-    firstSeed: plan.firstSeed,
-    submissions: summaries.map((each) => each.json),
-  };
+  if (!interrupted.aborted && brokenOff.length === 0 && written?.isComplete !== false) finished.remove();
+  else if (hasStartedAny)
+    console.error('To continue, run the same command again. It checks only what is missing or changed.');
+  const result = { assignment: assignment.name, firstSeed, submissions: summaries.map((each) => each.json) };
   if (json) console.log(JSON.stringify({ ok: !process.exitCode, ...result }));
 }
