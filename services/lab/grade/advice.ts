@@ -10,7 +10,8 @@ export const formatPaths = (files: readonly Alternative[]): string =>
     maxNames,
   );
 
-export const adviseOnLanguage = (path: string): string => `${path} is in another language than the command's`;
+export const adviseOnLanguage = (path: string): string =>
+  `${path} is in another language than the command's, so grade it without a command`;
 
 /** `finding` says why another file may be the program. */
 export const askToChoose = (finding: string): string => `${finding}. Keep only the program that counts`;

@@ -15,7 +15,6 @@ import type { Layout } from './submissions.ts';
 export interface SummaryFlags {
   readonly reveal?: boolean;
   readonly trust?: boolean;
-  readonly gradebook?: string;
   readonly layout?: Layout;
   /** The folder of a lecturer's assignment, as it was typed. */
   readonly assignmentPath: string | undefined;
@@ -54,7 +53,6 @@ export function summarise(grade: Grade, plan: CheckPlan, program: Program | unde
     stopReason: flags.reveal ? fullStopReason : stopReason,
     // A build and a first start know no seed, and in a container they can read nothing secret.
     hidesOutput: flags.trust === true && !flags.reveal,
-    whyNoMark: flags.gradebook === undefined ? undefined : whyNoMark,
     replayCommandOf:
       flags.reveal && program !== undefined
         ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program, flags.assignmentPath)

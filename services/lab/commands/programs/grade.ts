@@ -141,16 +141,16 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
   for (const notice of notices) tell(notice);
   const files = await located.open(submissions);
   const { csv, reports, gradebook, column, replace, jobs, json: _, ...scoring } = flags;
-  const outputs = { hasGradebook: gradebook !== undefined, shrinks: reveal && (reports ?? gradebook) !== undefined };
+  const shrinks = reveal && (reports ?? gradebook) !== undefined;
   const finished = new FinishedSubmissions(
-    [resolve(path), assignment, commands, Object.entries(scoring).toSorted(), outputs],
+    [resolve(path), assignment, commands, Object.entries(scoring).toSorted(), shrinks],
     chooseSeed(flags.seed ?? 'random'),
   );
   const { firstSeed } = finished;
   const { stages } = assignment;
   const interrupted = createInterruptSignal();
   const graded = gradeClass(submissions, {
-    plan: { assignment, stages, firstSeed, seeds: flags.seeds, keepsGoing: true, shrinks: outputs.shrinks },
+    plan: { assignment, stages, firstSeed, seeds: flags.seeds, keepsGoing: true, shrinks },
     commands,
     settings,
     task,
