@@ -58,7 +58,7 @@ const gradebooks = commitsSince('0.4.0').flatMap((commit) =>
     .match(/.+/g)
     .map((line) => ({ commit, line, filled: /(?<=--gradebook )\S+/.exec(line)[0].replace('.csv', '-filled.csv') })),
 );
-/** Most releases filled a gradebook in the same way. test/services/lab/grade/feedback.test.ts opens all their reports. */
+/** Most releases filled a gradebook in the same way. */
 const equalGradebooks = Map.groupBy(gradebooks, ({ commit, filled }) => releasedPath(`${commit}/${filled}`));
 
 describe.each([...equalGradebooks.values()].map(([first]) => first))(

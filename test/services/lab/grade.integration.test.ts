@@ -119,7 +119,7 @@ test('--replace enters a new score, but none for a program that could not start'
   expect(err).toMatch(/Bea_2.* 60 .*replaced with 100.*Ana_1.*keeps the grade 95.*Chen_3.*stays empty/s);
 });
 
-test('the note says why a program cannot start, and its report names only the kind of error', async () => {
+test('with --trust, the note says why a program cannot start, and its report has only the error’s type and line', async () => {
   const tellsSeed = `import { readSync } from 'node:fs';
 const input = Buffer.alloc(999);
 throw new Error('my seed is ' + JSON.parse(input.subarray(0, readSync(0, input))).seed + '.');`;
@@ -142,16 +142,17 @@ throw new Error('my seed is ' + JSON.parse(input.subarray(0, readSync(0, input))
   );
   expect(code).toBe(0);
   const causes = {
-    a: ['because of a syntax error in ring.mjs, line 2: SyntaxError', 'because of a syntax error.'],
-    b: ['the module left-pad is missing', 'a module is missing'],
-    c: ['Error: my seed is 0.', 'the program exited with an error.'],
+    a: [
+      'because of a syntax error in ring.mjs, line 2: SyntaxError',
+      /0 of 6 points.*SyntaxError in ring.mjs, line 2: let = = 1;/s,
+    ],
+    b: ['the module left-pad is missing', /^lab: no mark, because .*not installed.*a module is missing/s],
+    c: ['Error: my seed is 0.', /0 of 6 points.*Error in ring.mjs, line 3: throw/s],
   };
   for (const [name, [note, report]] of Object.entries(causes)) {
     expect(out.split('\n').find((row) => row.startsWith(`${name},0,`))).toContain(note);
-    expect(read(`feedback/${name}.txt`)).toContain(report);
-    expect(read(`feedback/${name}.txt`)).not.toMatch(
-      /987654321|my seed|left-pad|SyntaxError|more seeds|lockstep-grade-/,
-    );
+    expect(read(`feedback/${name}.txt`)).toMatch(report);
+    expect(read(`feedback/${name}.txt`)).not.toMatch(/987654321|my seed is \d|left-pad|more seeds|lockstep-grade-/);
   }
 });
 
@@ -180,7 +181,9 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
     );
     expect(out.match(/I saw [1-9]/g)).toHaveLength(3);
     for (const name of ['warns', 'imitates-shell', 'fails-at-once', 'wrong-action']) {
-      expect(read(`feedback/${name}.txt`), name).toMatch(/^lab: 0 of 2 stages passed.*== two: /s);
+      expect(read(`feedback/${name}.txt`), name).toMatch(
+        name === 'fails-at-once' ? /^lab: no mark/ : /^lab: 0 of 2 stages passed.*== two: /s,
+      );
       expect(read(`feedback/${name}.txt`), name).not.toContain('I saw');
     }
   });
@@ -213,7 +216,7 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
         /\nbroken,0,.*,the build failed with code 3: a\.c:3: error: no semicolon \(no mark\)\nworks,(\d+),\1,/,
       );
       const reports = read('feedback/broken.txt') + read('feedback/works.txt');
-      expect(reports).toContain('Not run: the build failed');
+      expect(reports).toContain('No stage was run: the build failed');
       for (const printed of ['compiling', 'no semicolon', 'old style']) expect(reports.includes(printed)).toBe(reveals);
       expect([read('runs'), readTree(join(folder, 'class'))]).toEqual(['run\nrun\n', before]);
     },

@@ -31,14 +31,21 @@ function grade(paths, { listed = undefined, wanted = 'ring.py', skeletons = [] }
 }
 
 it.each([
-  [['bully.py', 'ring.mjs'], {}, undefined, '-- node ring.mjs'],
-  [['lab/myBully.py', 'lab/vector_clock.py', 'lab/token_ring.py', 'lab/ring.mts'], {}, undefined, '-- node ring.mts'],
-  [['bully.mjs', 'ring.py'], { wanted: 'ring.mjs' }, undefined, '-- python3 ring.py'],
-  [['bully.py', 'Ring.java'], {}, undefined, 'Ring.java needs another command'],
-  [['main.py', 'bully.py', 'ring.mjs'], {}, 'main.py', '-- node ring.mjs'],
-  [['ring.py', 'ring.mjs'], { skeletons: ['ring.py\n'] }, 'ring.py', '-- node ring.mjs'],
-])('of %j, it uses no program of another task, and names the other command', (paths, options, used, command) =>
-  expect(grade(paths, options)).toMatchObject({ used, note: expect.stringContaining(command) }),
+  [['bully.py', 'ring.mjs'], {}, undefined, 'ring.mjs is in another language'],
+  [
+    ['lab/myBully.py', 'lab/vector_clock.py', 'lab/token_ring.py', 'lab/ring.mts'],
+    {},
+    undefined,
+    'ring.mts is in another language',
+  ],
+  [['bully.mjs', 'ring.py'], { wanted: 'ring.mjs' }, undefined, 'ring.py is in another language'],
+  [['bully.py', 'Ring.java'], {}, undefined, 'Ring.java is in another language'],
+  [['main.py', 'bully.py', 'ring.mjs'], {}, 'main.py', 'ring.mjs is in another language'],
+  [['ring.py', 'ring.mjs'], { skeletons: ['ring.py\n'] }, 'ring.py', 'ring.mjs is in another language'],
+])(
+  'of %j, it uses no program of another task, and names the one in another language',
+  (paths, options, used, command) =>
+    expect(grade(paths, options)).toMatchObject({ used, note: expect.stringContaining(command) }),
 );
 
 it("finds the task's name in another spelling", () =>
@@ -63,7 +70,7 @@ it('advises no other language if that file is only the skeleton', () =>
 it.each(['lab.py', 'ring.py'])('doubts %s of another task, if the own program is in another language', (file) =>
   expect(grade([file, 'ring.mjs'], { listed: { [file]: 'lab', 'ring.mjs': 'ring' } })).toEqual({
     used: file,
-    note: expect.stringContaining('-- node ring.mjs'),
+    note: expect.stringContaining('ring.mjs is in another language'),
     task: 'other',
   }),
 );

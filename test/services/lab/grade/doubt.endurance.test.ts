@@ -1,14 +1,12 @@
-/** `grade` enters only the marks that are certain, and a second run loses none. */
+/** `grade` enters only the marks that are certain, and a second run keeps the last one's. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { pagePython } from '../../../../services/starter/languages.ts';
 import { importCanvasGrades } from '../../../programs/importers.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';
 import { hasPython } from '../../../programs/released.ts';
 import { python } from '../../../programs/solutions.ts';
-import { programOf, twoStages } from '../../../programs/whole-submissions.ts';
 import { createWorkspace } from '../../../programs/workspace.ts';
 
 const lab = `lockstep-assignment: 1
@@ -63,8 +61,7 @@ function createClass(gradebook: string, files) {
       '--gradebook',
       'grades.csv',
       ...flags,
-      '--',
-      ...command,
+      ...(command.length === 0 ? [] : ['--', ...command]),
     );
     const reports = Object.values(unzipSync(readFileSync(join(folder, 'grades-feedback.zip'))));
     return { ...result, filled: read('grades-filled.csv'), reports: reports.map((bytes) => strFromU8(bytes)) };
@@ -83,7 +80,7 @@ describe.runIf(hasPython)('a class', () => {
       'roy_313_905_lab6-2.py': wrong,
     });
     const { code, err, filled, reports } = await grade(['--layout', 'canvas']);
-    expect([code, importCanvasGrades(filled), reports.length]).toEqual([1, { 7: { 311: '10', 312: '10' } }, 2]);
+    expect([code, importCanvasGrades(filled), reports.length]).toEqual([1, { 7: { 311: '10', 312: '10' } }, 3]);
     expect(err).toMatch(/roy_313 gets no mark.*lab6-1\.py, lab6-2\.py/);
   });
 
@@ -97,20 +94,17 @@ describe.runIf(hasPython)('a class', () => {
     expect(err).toMatch(/Ana.* gets no mark.*bully\.py may be for another task.*ring\.py/);
   });
 
-  test('in two languages is graded in two runs, and a program may guard the ring that it gets', async () => {
-    const { grade, read } = createClass(moodle('', ''), {
+  test('in two languages is graded in one run, and a program may guard the ring that it gets', async () => {
+    const { grade } = createClass(moodle('', ''), {
       [`${ana}/ring.py`]: right,
       'Bea_2_assignsubmission_file/ring.mjs': guardsRing,
     });
-    const [flags, full] = [['--reports', 'feedback'], expect.stringContaining('3 of 3 points')];
-    expect(await grade(flags)).toMatchObject({ code: 1, filled: moodle(10, ''), reports: [full] });
-    expect(read('feedback/Bea_2_assignsubmission_file.txt')).toMatch(/^lab: no mark(?!.*points)/s);
-    expect(await grade(flags, [process.execPath, 'ring.mjs'])).toMatchObject({
-      code: 0,
-      filled: moodle(10, 10),
-      reports: [full, full],
-    });
-    expect(read(`feedback/${ana}.txt`)).toEqual(full);
+    const [full, none] = [
+      expect.stringContaining('3 of 3 points'),
+      expect.stringMatching(/^lab: no mark(?!.*points)/s),
+    ];
+    expect(await grade()).toMatchObject({ code: 1, filled: moodle(10, ''), reports: [full, none] });
+    expect(await grade([], [])).toMatchObject({ code: 0, filled: moodle(10, 10), reports: [full, full] });
   });
 
   test('gets no mark from a check that reaches its time limit, nor the 0 of the last run', async () => {
@@ -123,7 +117,7 @@ describe.runIf(hasPython)('a class', () => {
       code: 1,
       err: expect.stringMatching(/no mark.*time limit/),
       filled: moodle(''),
-      reports: [],
+      reports: [expect.stringMatching(/^lab: no mark/)],
     });
     expect(read(`feedback/${ana}.txt`)).toMatch(/^lab: no mark/);
   });
@@ -139,41 +133,18 @@ describe.runIf(hasPython)('a class', () => {
     expect(err).toMatch(/Bea.* gets no mark.*ring\.py may be the better program/);
   });
 
-  test('gets no mark from an error that an older Python can cause', async () => {
+  test('gets a 0 for a crash, but no mark if the crash is for a missing module', async () => {
     const failsLater = (line) =>
       right
         .replace('run(P)', `    def on_timer(self, name): ${line}\nrun(P)`)
         .replace('self.follow(2)', 'self.set_timer("t", 1)');
-    const { folder, grade, read } = createClass(moodle('', ''), {
-      [`${ana}/ring.py`]: failsLater('import math; math.newer'),
-      'Bea_2_assignsubmission_file/ring.py': failsLater('{}["secret"]'),
+    const { grade } = createClass(moodle('', ''), {
+      [`${ana}/ring.py`]: failsLater('import not_installed'),
+      'Bea_2_assignsubmission_file/ring.py': failsLater('{}[self.id]'),
     });
-    writeFiles(folder, {
-      older:
-        'import sys\nsys.path[0] = "."\nprint("Python 3.9.1") if sys.argv[1] == "--version" else exec(open(sys.argv[1]).read())',
-    });
-    const { out, err, filled } = await grade(
-      ['--reports', 'feedback'],
-      [python, '-S', join(folder, 'older'), 'ring.py'],
-    );
-    expect(filled).toBe(moodle('', 0));
-    for (const line of ["no attribute 'newer'", "KeyError: 'secret'"])
-      expect(out).toMatch(new RegExp(`${line}.*3\\.9.*${pagePython}`));
-    expect(err.match(/^Warning: .*/gm)).toEqual([expect.stringContaining('2 programs')]);
-    expect(read(`feedback/${ana}.txt`)).not.toContain('newer');
-  });
-
-  test.each([
-    ['ring.py', 'ring.mjs'],
-    ['ring.mjs', 'ring.py'],
-  ])('with a draft in the other language has its partial mark after the runs of %s and %s', async (...names) => {
-    const { folder, grade, read } = createClass(moodle(''), {
-      [`${ana}/ring.py`]: programOf(1, 'ring.py', 'own'),
-      [`${ana}/ring.mjs`]: programOf(0, 'ring.mjs', 'draft'),
-    });
-    writeFiles(folder, { 'lab/assignment.yaml': twoStages });
-    for (const name of names) await grade([], [name === 'ring.py' ? python : process.execPath, name]);
-    expect(read('grades-filled.csv')).toBe(moodle(5));
+    const { out, filled, reports } = await grade();
+    expect([filled, out]).toEqual([moodle('', 0), expect.stringMatching(/KeyError: \d/)]);
+    expect(reports[1]).toContain('KeyError in ring.py, line 4: def on_timer(self, name): {}[self.id]');
   });
 
   test('gets its mark beside a broken copy, but not beside a version that misses a module', async () => {

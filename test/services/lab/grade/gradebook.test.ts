@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
+import { hasOtherMarks } from '../../../../services/lab/grade/earlier-run.ts';
 import { readGradebook } from '../../../../services/lab/grade/gradebook.ts';
 import { openSubmissions } from '../../../../services/lab/grade/submissions.ts';
 import { writeZip } from '../../../../shared/simulation/formats/zip.ts';
@@ -20,17 +21,23 @@ async function fill(shares, exported, column?, replace = false, earlier = undefi
   const path = join(temporaryFolder(), 'export.zip');
   writeFileSync(path, zip(Object.fromEntries(Object.keys(shares).map((name) => [name, '']))));
   const { submissions } = await openSubmissions(path);
-  const { title, fill } = readGradebook(Buffer.from(exported), 'grades.csv', { column, replace }, submissions);
+  const { title, listMarks, fill } = readGradebook(
+    Buffer.from(exported),
+    'grades.csv',
+    { column, replace },
+    submissions,
+  );
   const shareOf = ({ name }) => Object.entries(shares).find(([file]) => file.replace('LATE_', '').startsWith(name))[1];
   const marks = submissions.map((submission) =>
     shareOf(submission) === undefined
-      ? { submission, whyNoMark: 'it cannot start', hasRun: false }
-      : shareOf(submission) === 'unfinished'
-        ? { submission, whyNoMark: 'it reached the time limit', hasRun: true }
-        : { submission, share: shareOf(submission), report: submission.name },
+      ? { submission, whyNoMark: 'it cannot start', report: 'no mark' }
+      : { submission, share: shareOf(submission), report: submission.name },
   );
-  const filled = await fill(marks, earlier);
-  return { title, ...filled, zip: await writeZip(filled.reports) };
+  const filled = await fill(marks);
+  const realPath = join(temporaryFolder(), 'grades-filled.csv');
+  writeFileSync(realPath, earlier?.csv ?? '');
+  const dropsEarlier = hasOtherMarks({ hadContent: earlier !== undefined, realPath }, listMarks, filled.marks);
+  return { title, dropsEarlier, ...filled, zip: await writeZip(filled.reports) };
 }
 
 describe('Moodle', () => {
@@ -160,39 +167,15 @@ describe('Moodle', () => {
     expect(importMoodleGrades((await fill(from('Ana_1'), exported)).csv, english, 100)).toEqual({ 1: 100 });
   });
 
-  test("a run with only the late work keeps the other groups' marks and reports", async () => {
-    const exported = withGroups('Team A', 'Team B');
-    const { csv, zip } = await fill(
-      from('Team B_1'),
-      exported,
-      undefined,
-      false,
-      await fill(from('Team A_2'), exported),
-    );
-    expect(importMoodleGrades(csv, english, 10)).toEqual({ 1: 10, 2: 10 });
-    expect(importMoodleFeedback(zip).map(([id]) => id)).toEqual(['1', '2']);
-  });
-
   test.each([
-    [0, 'unfinished', {}],
-    [0.4, 'unfinished', {}],
-    [1, 'unfinished', { 1: 10 }],
-    [0, undefined, { 1: 0 }],
-  ])('after the share %d, a check that is %s leaves the marks %j', async (before, now, marks) => {
-    const [file, exported] = ['Student 0_1_assignsubmission_file/ring.py', withGroups('')];
-    const second = await fill({ [file]: now }, exported, undefined, false, await fill({ [file]: before }, exported));
-    const kept = Object.keys(marks).length;
-    expect(importMoodleGrades(second.csv, english, 10)).toEqual(marks);
-    expect(importMoodleFeedback(second.zip)).toHaveLength(kept);
-    expect([second.problems.length, second.dropsEarlier]).toEqual([1 - kept, kept === 0]);
-  });
-
-  test("the last run's mark does not go into a row that has changed", async () => {
+    ['has only late work', from('Student 1_2'), true],
+    ['gives another mark', { 'Student 0_1_assignsubmission_file/ring.py': 0.5 }, true],
+    ['gives no mark', { 'Student 0_1_assignsubmission_file/ring.py': undefined }, true],
+    ['gives the same mark and another', from('Student 0_1', 'Student 1_2'), false],
+  ])("a run that %s lacks one of the last run's marks", async (_, shares, isLacking) => {
     const exported = withGroups('', '');
-    const first = await fill(from('Student 0_1'), exported);
-    const resubmitted = exported.replace('Student 0,-', 'Student 0,Submitted again');
-    const second = await fill(from('Student 1_2'), resubmitted, undefined, false, first);
-    expect([importMoodleGrades(second.csv, english, 10), second.dropsEarlier]).toEqual([{ 2: 10 }, true]);
+    const second = await fill(shares, exported, undefined, false, await fill(from('Student 0_1'), exported));
+    expect(second.dropsEarlier).toBe(isLacking);
   });
 
   test('writes a name that looks like a formula as text, and leaves what Moodle imports', async () => {
@@ -200,10 +183,6 @@ describe('Moodle', () => {
     const first = await fill(from('=Ana+1_1'), exported);
     expect(first.csv).toBe(exported.replaceAll('"', '').replace('=Ana+1,-,,', "'=Ana+1,-,,10"));
     expect((await fill(from('=Ana+1_1'), first.csv)).csv).toBe(first.csv);
-    for (const csv of [first.csv, first.csv.replace("'", '')]) {
-      const second = await fill(from('Student 1_2'), exported, undefined, false, { ...first, csv });
-      expect(importMoodleGrades(second.csv, english, 10)).toEqual({ 1: 10, 2: 10 });
-    }
   });
 
   test('takes the column Grade, although another column has a number after a text', async () => {
@@ -235,27 +214,23 @@ describe('Moodle', () => {
   });
 
   test.each([
-    ['', undefined, 0, 'stays empty'],
-    ['4', undefined, 1, 'grade 4'],
-    ['4', 'unfinished', 0, 'grade 4'],
-    ['10', 'unfinished', 1, 'grade 10'],
-  ])('with %j in the cell, a check that is %s counts as unchanged: %i', async (old, now, count, says) => {
+    ['', 1, 'stays empty'],
+    ['4', 0, 'grade 4'],
+  ])('with %j in the cell, a student without a mark gets %i reports', async (old, count, says) => {
     const exported = withGroups('').replace(',10,', `${old},10,`);
-    const { unchanged, problems } = await fill({ 'Student 0_1_assignsubmission_file/ring.py': now }, exported);
-    expect([unchanged.size, problems]).toEqual([count, [expect.stringContaining(says)]]);
+    const { zip, problems } = await fill({ 'Student 0_1_assignsubmission_file/ring.py': undefined }, exported);
+    expect([importMoodleFeedback(zip).length, problems]).toEqual([count, [expect.stringContaining(says)]]);
   });
 
   test.each([
-    ['no zip file', () => ({ reports: {} }), false],
-    ['another encoding', (csv) => ({ csv: Buffer.from(`${csv}é`, 'latin1') }), true],
-    ['another student', (csv) => ({ csv: csv.replace('Participant 1', 'Participant 9') }), true],
-    ['a row of totals', (csv) => ({ csv: `${csv}Lab 6 total,,,,10\n` }), false],
+    ['another encoding', (csv) => Buffer.from(`${csv}é`, 'latin1'), true],
+    ['another student', (csv) => csv.replace('Participant 1', 'Participant 9'), true],
+    ['a row of totals', (csv) => `${csv}Lab 6 total,,,,10\n`, false],
   ])('says whether a mark is lost if the last run has %s', async (_, change, isLost) => {
     const exported = withGroups('', '');
-    const first = await fill(from('Student 0_1'), exported);
-    const second = await fill(from('Student 1_2'), exported, undefined, false, { ...first, ...change(first.csv) });
+    const { csv } = await fill(from('Student 0_1'), exported);
+    const second = await fill(from('Student 0_1'), exported, undefined, false, { csv: change(csv) });
     expect(second.dropsEarlier).toBe(isLost);
-    expect(second.notices).toEqual(isLost ? [] : [expect.stringContaining('Participant 1 (10)')]);
   });
 
   test.each([
@@ -363,7 +338,7 @@ describe('Canvas', () => {
     ['another assignment', '(71)', '(72)'],
     ['another maximum', '10.00', '20.00'],
     ['a newer mark', '4.00,,', '4.00,6,'],
-  ])("the last run's mark does not go into a gradebook with %s", async (_, text, replacement) => {
+  ])("the last run's mark is lacking in a gradebook with %s", async (_, text, replacement) => {
     const first = await fill({ 'gil_31_900_ring.py': 1 }, gradebook, 'Lab 6, ring');
     const second = await fill(
       { 'li_33_903_ring.py': 1 },

@@ -37,8 +37,6 @@ const student = fc.record({
   extra: fc.constantFrom('', '3', 'said "no",\nthen; left', ...names, ...groups),
   /** A mark that the lecturer gives on the platform after the export. */
   byHand: fc.constantFrom(undefined, undefined, '3.5'),
-  /** The run whose command starts the program. */
-  run: fc.nat(1),
   /** The points of each attempt. A program with `null` cannot start. */
   attempts: fc.array(fc.option(fc.nat(10)), { maxLength: 3 }),
 });
@@ -139,7 +137,7 @@ async function openCourse(drawn, path: string) {
   return { ...exported, isCanvas, marks, read };
 }
 
-const withoutMark = ({ submission }) => ({ submission, whyNoMark: 'it cannot start', hasRun: false });
+const withoutMark = ({ submission }) => ({ submission, whyNoMark: 'it cannot start', report: submission.name });
 
 test('a score goes into its own empty cell, all other cells stay, and a second grading changes nothing', async () => {
   const path = join(temporaryFolder(), 'export.zip');
@@ -153,14 +151,16 @@ test('a score goes into its own empty cell, all other cells stay, and a second g
     );
     expect(first.counts.entered).toBe(entered.length);
     for (const [id, , report] of importMoodleFeedback(zipSync(first.reports))) expect(report).toContain(`_${id}_`);
-    const second = await (await read(expected)).fill(marks, first);
-    expect(second).toMatchObject({ counts: { entered: 0 }, dropsEarlier: false });
+    const next = await read(expected);
+    const second = await next.fill(marks);
+    expect(second.counts.entered).toBe(0);
+    expect(second.marks).toEqual(expect.arrayContaining(next.listMarks(Buffer.from(first.csv))));
     expect(readCsv(second.csv, drawn.separator)).toEqual((isCanvas ? rows.slice(0, 2) : expected).map(select));
   });
   await fc.assert(property, { numRuns: 200 });
 });
 
-test('after two runs and marks given by hand, an import loses no mark, and changes only those that were graded', async () => {
+test('after marks given by hand, an import loses no mark, and changes only those that were graded', async () => {
   const path = join(temporaryFolder(), 'export.zip');
   // Canvas reads no tabs.
   const courses = course.filter(({ separator }) => separator !== '\t');
@@ -171,21 +171,19 @@ test('after two runs and marks given by hand, an import loses no mark, and chang
     const top = rows.length - students.length;
     const current = students.map(({ old, byHand }) => byHand ?? old);
     const latest = exportsAgain ? rows.map((row, i) => (i < top ? row : row.with(4, current[i - top]))) : rows;
-    const marksOf = (run) => marks.map((mark, i) => (students[i].run === run ? mark : withoutMark(mark)));
-    const first = await (await read(rows)).fill(marksOf(0));
-    const second = await (await read(latest, replace)).fill(replace ? marks : marksOf(1), first);
+    const { csv } = await (await read(latest, replace)).fill(marks);
 
     function upload(): readonly string[] {
       if (!isCanvas) {
         const titles = { identifier: language[0], grade: language[4], modified: 'Notes', participant: language[6] };
-        const grades = importMoodleGrades(second.csv, { ...titles, decimalMark: ',' }, 10, separator);
+        const grades = importMoodleGrades(csv, { ...titles, decimalMark: ',' }, 10, separator);
         // Moodle skips a record that has changed since the download.
         return students.map(({ byHand }, i) => (byHand && !exportsAgain ? byHand : `${grades[i + 1] ?? current[i]}`));
       }
       const ids = students.map((_, i) => `${310 + i}`);
       const teams = kind === 'Canvas groups' ? [...Map.groupBy(ids, (_, i) => students[i].group).values()] : [];
       const before = Object.fromEntries(ids.map((id, i) => [id, current[i]]).filter(([, mark]) => mark !== ''));
-      const after = importCanvasGrades(second.csv, { 70: { ...before }, 71: before }, teams);
+      const after = importCanvasGrades(csv, { 70: { ...before }, 71: before }, teams);
       expect(after[70]).toEqual(before);
       return ids.map((id) => after[71][id] ?? '');
     }
@@ -198,11 +196,6 @@ test('after two runs and marks given by hand, an import loses no mark, and chang
       return isEntered && (isCanvas || exportsAgain || !byHand) ? score : current[i];
     });
     expect(upload()).toEqual(expected);
-    const reportsOf = ({ reports }) => Object.keys(reports);
-    const reportsInOneRun = async (table) => reportsOf(await (await read(table, replace)).fill(marks));
-    const onlyEmpty = latest.map((row, i) => (i < top || row[4] === '' ? row : row.with(4, 'EX')));
-    expect(reportsOf(second)).toEqual(expect.arrayContaining(await reportsInOneRun(onlyEmpty)));
-    expect(await reportsInOneRun(latest)).toEqual(expect.arrayContaining(reportsOf(second)));
   });
   await fc.assert(property, { numRuns: 200 });
 });

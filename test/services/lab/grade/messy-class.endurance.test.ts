@@ -21,7 +21,7 @@ const unreadable = {
   's133/two/bully.py': wrong,
 };
 
-test('a messy class gets the scores of its programs, from a folder and from a zip file', {
+test('a messy class gets the scores of its programs, from a folder, from a zip file, and without a command', {
   timeout: 1_800_000,
 }, async () => {
   const { messy } = createClass(sourceOf);
@@ -31,7 +31,7 @@ test('a messy class gets the scores of its programs, from a folder and from a zi
   const readOriginals = () => [readTree(join(folder, 'messy')), readFileSync(join(folder, 'messy.zip'))];
   const before = readOriginals();
 
-  async function grade(path: string): Promise<readonly string[]> {
+  async function grade(path: string, ...command: readonly string[]): Promise<readonly string[]> {
     const { code, out, err } = await lockstep(
       'grade',
       '--trust',
@@ -42,14 +42,12 @@ test('a messy class gets the scores of its programs, from a folder and from a zi
       '--timeout',
       '60s',
       '--json',
-      '--',
-      'python3',
-      'bully.py',
+      ...command,
     );
     expect({ code, err }).toEqual({
       code: 0,
       // The warning depends on this machine's Python.
-      err: expect.stringMatching(/^Read as .*\n(?:.*names are encoded.*\n)?(?:Warning: 8 programs .* Python .*\n)?$/),
+      err: expect.stringMatching(/^Read as .*\n(?:.*names are encoded.*\n)?(?:Warning: a program .* Python .*\n)?$/),
     });
     const describe = ({ submission, score, stages }) =>
       `${/1\d\d/.exec(submission)} ${score} ${stages.map(({ status }) => status)}`;
@@ -63,6 +61,11 @@ test('a messy class gets the scores of its programs, from a folder and from a zi
   ]);
   const expected = Array.from({ length: 30 }, (_, index) => `${100 + index} ${rows.get(sourceOf(index))}`);
   const notRun = [130, 131, 132, 133].map((id) => `${id} 0 not-run,not-run`);
-  for (const path of ['messy', 'messy.zip']) expect(await grade(path), path).toEqual([...expected, ...notRun]);
+  for (const words of [
+    ['messy', '--', 'python3', 'bully.py'],
+    ['messy.zip', '--', 'python3', 'bully.py'],
+    ['messy.zip'],
+  ])
+    expect(await grade(...words), `${words}`).toEqual([...expected, ...notRun]);
   expect(readOriginals()).toEqual(before);
 });

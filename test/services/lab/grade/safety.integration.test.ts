@@ -6,7 +6,6 @@ import { waitForExit } from '../../../helpers/integration/lab/command-line.ts';
 import { readTree, writeFiles } from '../../../programs/messy-class.ts';
 import { programOf, twoStages } from '../../../programs/whole-submissions.ts';
 import { createWorkspace } from '../../../programs/workspace.ts';
-import { zip } from '../../../programs/zip.ts';
 
 const correct = programOf(2, 'ring.mjs', '');
 const files = ['--csv', 'out/scores.csv', '--reports', 'out/feedback'];
@@ -31,11 +30,11 @@ test('without Docker, nothing is graded, and the message names both ways on', as
   expect(['out', 'has-run'].filter((name) => existsSync(join(folder, name)))).toEqual([]);
 });
 
-test("a trusted program gets none of the lecturer's variables, and finds no file of the run", async () => {
+test("a trusted program gets none of the lecturer's variables, and does not find the scores", async () => {
   const looks = `import { existsSync } from 'node:fs';
 if (process.env.COURSE_KEY || process.env.PWD || existsSync(process.argv[2])) process.exit(7);\n${correct}`;
   const { folder, grade, read } = createClass({ 'amal/ring.mjs': looks, 'bea/ring.mjs': looks }, { COURSE_KEY: 'k' });
-  await grade('--trust', ...files, ...node, join(folder, 'out'));
+  await grade('--trust', ...files, ...node, join(folder, 'out/scores.csv'));
   expect(read('out/scores.csv').match(/^\w+,\d+/gm)).toEqual(['amal,6', 'bea,6']);
 });
 
@@ -95,20 +94,11 @@ describe('the files of an earlier run', () => {
   });
 });
 
-test.each([
-  ['grades-filled.csv', 'name,mark\n'],
-  ['grades-filled-old.csv', 'name,mark\n'],
-  ['grades-feedback.zip', zip({ 'Amal_1_assignsubmission_file_notes.txt': 'Well done.' })],
-  ['grades-feedback-old.zip', 'not a zip file'],
-  ['out/feedback/Amal_1_assignsubmission_file.txt', 'Well done.'],
-])("the lecturer's own %s is not replaced", async (name, content) => {
-  const { folder, grade } = createClass({ 'Amal_1_assignsubmission_file/ring.mjs': correct });
-  writeFiles(folder, {
-    'grades.csv': 'Identifier,Full name,Grade,Maximum Grade\nParticipant 1,Amal,,20\n',
-    [name]: content,
-  });
+test("the lecturer's own file with the name of a report is not replaced", async () => {
+  const { folder, grade } = createClass({ 'amal/ring.mjs': correct });
+  writeFiles(folder, { 'out/feedback/amal.txt': 'Well done.' });
   const before = readTree(folder);
-  const { code, err } = await grade('--trust', ...files, '--gradebook', 'grades.csv', ...node);
-  expect([code, err]).toEqual([2, expect.stringMatching(`${name.split('/').at(-1)} exists`)]);
+  const { code, err } = await grade('--trust', ...files, ...node);
+  expect([code, err]).toEqual([2, expect.stringContaining('amal.txt exists')]);
   expect(readTree(folder)).toEqual(before);
 });

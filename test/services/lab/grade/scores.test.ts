@@ -1,16 +1,18 @@
 import { expect, it } from 'vitest';
 import { formatCsvRow, noteOf } from '../../../../services/lab/grade/scores.ts';
 
-const failure = { trial: { stage: 'two', seed: 1 }, invariant: 'program.protocol', message: 'It ended.' };
-const olderPython = { line: 'KeyError' };
+const failure = {
+  trial: { stage: 'two', seed: 1 },
+  invariant: 'program.protocol',
+  message: 'It ended.',
+  output: 'Traceback\nKeyError: 3',
+};
 
 it.each([
-  [{}, undefined, 'It ended. (renamed)'],
-  [{ olderPython }, undefined, 'It ended. (KeyError; renamed)'],
-  [{ olderPython }, 'KeyError', 'It ended. (renamed)'],
-  [{ olderPython, stopReason: 'too slow' }, 'KeyError', 'too slow (KeyError; renamed)'],
-])('names the error under an older Python once: %#', (grade, startOutput, note) =>
-  expect(noteOf({ results: [{}, { failure, startOutput }], remarks: ['renamed'], ...grade })).toContain(note),
+  [undefined, 'It ended. (KeyError: 3; renamed)'],
+  ['KeyError: 3', 'It ended. (renamed)'],
+])('names the error of a crash, unless the failure of the start has it: %#', (startOutput, note) =>
+  expect(noteOf({ results: [{}, { failure, startOutput }], remarks: ['renamed'] })).toContain(note),
 );
 
 it('writes a name as text, and no replacement character', () =>

@@ -143,7 +143,7 @@ it('a file that imports the library and was not run leaves the mark open, whatev
   expect(await grade(files, 'ring.py', ['python3', '-B'])).toEqual({
     score: 1,
     mark: 'none',
-    note: expect.stringContaining('-- node solution.mjs'),
+    note: expect.stringContaining('solution.mjs could be the program, but did not run'),
   });
 });
 
@@ -186,12 +186,12 @@ it.each([
     savedWork(['ring.mjs', 'ring', 2], ['cristian.py', 'cristian', 1]),
     0,
     'none',
-    /^(?!.*was used).*-- node ring\.mjs.*no mark/,
+    /^(?!.*was used).*ring\.mjs is in another language.*no mark/,
   ],
   [savedWork(['lab.py', 'ring', 0], ['ring.py', 'other', 1]), 0, 'none', /ring\.py may be the better.*no mark/],
   [savedWork(['lab.py', 'ring', 1], ['ring.py', 'other', 1]), 1, 1, /lab\.py was used/],
   [savedWork(['lab.py', 'ring', 0], ['ring.py', 'other', 2]), 2, 2, /ring\.py was used/],
-  [savedWork(['ring.py', 'ring', 1], ['ring.mjs', 'ring', 2]), 1, 'none', /-- node ring\.mjs.*no mark/],
+  [savedWork(['ring.py', 'ring', 1], ['ring.mjs', 'ring', 2]), 1, 'none', /ring\.mjs has 2\/2.*no mark/],
   [savedWork(['ring.py', 'ring', 1], ['ring.mjs', 'ring', 0]), 1, 1, /ring\.py was used/],
 ])('saved work %# has the score, the mark and the note that the manual gives', async (files, score, mark, note) =>
   expect(await grade(files)).toEqual({ score, mark, note: expect.stringMatching(note) }),
