@@ -139,11 +139,18 @@ function readRules({ check: own = [] }: StageFields, assignment: AssignmentField
 
 /** Up to version 3, only a scenario has the default invariants, and its `check` replaces them. */
 function readEarlierRules(fields: StageFields, assignment: AssignmentFields, builtIn?: BuiltInStage): Rules {
-  const { [versionKey]: version, workload, winner = builtIn?.winner ?? 'any' } = assignment;
-  if (builtIn === undefined) return { winner, invariants: fields.check ?? defaultInvariants[workload] };
+  const { [versionKey]: version, winner = builtIn?.winner ?? 'any' } = assignment;
+  if (builtIn === undefined) return { winner, invariants: fields.check ?? earlierDefaultsOf(assignment) };
   // Version 1 checks `election.causality` in the stages of `election` without being asked.
   const implied = version < 2 && fields['built-in']?.startsWith('election/') ? (['election.causality'] as const) : [];
   return { winner, invariants: [...implied, ...(fields.check ?? [])] };
+}
+
+/** If a built-in stage accepts an election without messages, no scenario requires them by default. */
+function earlierDefaultsOf({ [versionKey]: version, workload, stages }: AssignmentFields): Rules['invariants'] {
+  const acceptsSilence = ({ 'built-in': name, check = [] }: StageFields): boolean =>
+    version >= 2 && name?.startsWith('election/') === true && !check.includes('election.causality');
+  return workload === 'election' && stages.some(acceptsSilence) ? ['election.agreement'] : defaultInvariants[workload];
 }
 
 export function checkInvariants(

@@ -23,7 +23,9 @@ it('shows the points that a silent program gets in version 3, with nothing but N
   const { code, out } = await lockstep('check', './course', ...quickly);
   expect(code).toBe(0);
   expect(out).toContain('The skeleton lab.mjs: 0 of 4 points\n');
-  expect(out).toMatch(/sends nothing.*: 3 of 4 points\n {2}It passes leader-dies\.\n {2}Advice: .*election\.causality/);
+  expect(out).toMatch(
+    /sends nothing.*: 4 of 4 points\n {2}It passes leader-dies, own\.\n {2}Advice: .*election\.causality/,
+  );
 });
 
 it('gives that program no point in version 4', async () => {

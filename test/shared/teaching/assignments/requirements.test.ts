@@ -101,8 +101,19 @@ describe('a hidden stage', () => {
   });
 
   it('needs no warning if the task names its rule', () => {
-    const stages = [{ 'built-in': 'election/start' }, secret];
-    const files = folderOf(3, { workload: 'election', task: 'We check election.causality too.', stages });
-    expect(read(files).warnings).toEqual([]);
+    const stages = [{ 'built-in': 'election/start' }, { ...secret, check: 'election.causality' }];
+    const warningsWith = (task) => read(folderOf(3, { workload: 'election', task, stages })).warnings;
+    expect([warningsWith('Elect.').length, warningsWith('We check election.causality too.')]).toEqual([1, []]);
   });
+});
+
+it.each([
+  [3, [{ 'built-in': 'election/start' }], false],
+  [3, [{ 'built-in': 'election/start', check: 'election.causality' }], true],
+  [3, [{ 'built-in': 'bully/start' }], true],
+  [3, [], true],
+  [1, [{ 'built-in': 'election/start' }], true],
+])('in version %i, a scenario beside %j requires messages: %s', (version, others, isRequired) => {
+  const files = folderOf(version, { workload: 'election', stages: [...others, { name: 'own', scenario: {} }] });
+  expect(rulesIn(files).at(-1).includes('election.causality')).toBe(isRequired);
 });
