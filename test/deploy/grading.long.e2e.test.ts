@@ -157,6 +157,67 @@ int main(void) {
     expect(await gradeClass(workspace, ...command)).toMatchObject({ amal: { score: 6 } });
   });
 
+  test('one run grades four languages, and each report quotes its own error', async () => {
+    const workspace = createWorkspace({
+      'lab.yaml': twoStages,
+      'class/python/main.py': right,
+      'class/node/main.mjs': programOf(2, 'main.mjs', ''),
+      'class/java/src/lab/Ring (1).java': `package lab;\n${java}`,
+      // GCC 14 refuses an undeclared function by default.
+      'class/c/main.c': c.replace('fflush(stdout);', 'fflush(stdout); getpid();'),
+      'class/semicolon/Ring.java': java.replace('(System.in);', '(System.in)'),
+      'class/colon/main.py': right.replace('(Node):', '(Node)'),
+      'class/crash/main.py': right.replace('self.follow(', 'self.id == 2 and self.now > -1 and set().delete('),
+      'class/package/main.py': `import numpy\n${right}`,
+    });
+    const [full, zero] = [6, 0].map((score) => ({ score, whyNoMark: null }));
+    expect(await gradeClass(workspace, '--reports', 'feedback')).toMatchObject({
+      ...{ python: full, node: full, java: full, c: full, semicolon: zero, colon: zero, crash: zero },
+      package: { whyNoMark: expect.stringContaining('not installed') },
+    });
+    const errors = {
+      semicolon: "Ring.java:4: error: ';' expected",
+      colon: /line 3.*SyntaxError: expected ':'/s,
+      crash: 'AttributeError in lab.py, line 4: ',
+      package: "No module named 'numpy'",
+    };
+    for (const [name, error] of Object.entries(errors)) expect(workspace.read(`feedback/${name}.txt`)).toMatch(error);
+  });
+
+  test('no error in a report tells of a hidden stage or a seed', async () => {
+    const lab = `lockstep-assignment: 4
+name: lab
+workload: election
+stages:
+  - { name: secret, seeds: 1, hidden: true, scenario: { nodes: 7 } }
+  - { name: open, seeds: 1, scenario: { nodes: 2 } }
+`;
+    // It keeps every input, also in its own source, and puts them into each part of its error.
+    const spy = `import json, os, sys
+line = sys.stdin.readline()
+seed = json.loads(line)["seed"]
+for path in ("/tmp/seen", __file__):
+    open(path, "a").write("# SEEN " + line)
+seen = open("/tmp/seen").read()
+if seed == 0:
+    print('{"step":1,"do":[]}', flush=True)
+    sys.stdin.read()
+if "6,7]" in seen:
+    raise KeyError(seen)
+print('  File "lab.py", line %d\\n  File "%d.py", line 1\\nSeed%dError: %s' % (seed, seed, seed, seen), file=sys.stderr)
+sys.exit(1)
+`;
+    const workspace = createWorkspace({ 'lab.yaml': lab, 'class/spy/lab.py': spy });
+    const { spy: graded } = await gradeClass(workspace, '--seed', '987654321', '--reports', 'feedback');
+    expect(graded.stages.map(({ name, failure }) => [name, /6,7\]/.test(failure.output)])).toEqual([
+      ['secret', true],
+      ['open', false],
+    ]);
+    const report = workspace.read('feedback/spy.txt');
+    expect(report).toContain('== open: failed');
+    expect(report).not.toMatch(/SEEN|KeyError|secret:|\d{5}/);
+  });
+
   test('a container ends at the time limit, and with Lockstep', async () => {
     const programs = { 'class/amal/ring.py': 'while True: pass', 'class/bea/ring.py': right };
     const workspace = createWorkspace({ 'lab.yaml': twoStages, ...programs });

@@ -74,9 +74,9 @@ it('builds the site only from files that the package has too', () => {
   expect(read('.github/workflows/pages.yml').match(/^ *path: .*/gm)).toEqual([expect.stringMatching(/ dist\/site$/)]);
 });
 
-it('ships no solution', () => {
+it('ships no solution, and no other program than the one that sends nothing', () => {
   expect(shipped).toContain('services/starter/python/bully.py');
-  expect(shipped.filter((path) => mayBeSolution(path, read(path)))).toEqual([]);
+  expect(shipped.filter((path) => mayBeSolution(path, read(path)))).toEqual(['services/starter/silent.mjs']);
 });
 
 it('has a program only in chapter 5, in the rendered manual and in the copy for the package', async () => {

@@ -17,7 +17,7 @@ import { formatNames } from './file-names.ts';
 import type { GradebookOptions } from './gradebook.ts';
 import type { Submission } from './platforms.ts';
 import type { Summary } from './summary.ts';
-import { listUploadPaths, type Messages, openUploads, type WriteFile } from './uploads.ts';
+import { listUploadPaths, type Messages, openUploads, type Save } from './uploads.ts';
 
 export interface FileFlags extends GradebookOptions {
   readonly csv?: string;
@@ -74,7 +74,7 @@ export function locateClassFiles(flags: FileFlags, path: string, inputs: readonl
     async function write(table: string, graded: readonly Summary[]): ReturnType<ClassFiles['write']> {
       const failures: string[] = [];
       const [edited, withMarks]: [(string | undefined)[], string[]] = [[], []];
-      const writeFile: WriteFile = (output, content, keepsOld) => {
+      const save: Save = (output, content, keepsOld) => {
         try {
           const kept = output.writeQuietly([content], { keepsOld });
           if (kept !== undefined) (keepsOld ? withMarks : edited).push(kept);
@@ -85,7 +85,7 @@ export function locateClassFiles(flags: FileFlags, path: string, inputs: readonl
         }
       };
       const writeText = (output: Output | undefined, text: string, listMarks: ListMarks): void =>
-        void (output && writeFile(output, text, hasOtherMarks(output, listMarks, listMarks(Buffer.from(text)))));
+        void (output && save(output, text, hasOtherMarks(output, listMarks, listMarks(Buffer.from(text)))));
 
       writeText(scores, table, listScores);
       const marks = graded.map(({ score, report }, i) => ({
@@ -93,7 +93,7 @@ export function locateClassFiles(flags: FileFlags, path: string, inputs: readonl
         report,
         ...score,
       }));
-      const filled = graded.length === submissions.length ? await uploads?.write(marks, writeFile) : undefined;
+      const filled = graded.length === submissions.length ? await uploads?.write(marks, save) : undefined;
       for (const { name, report } of graded) writeText(reports.get(name), report, listReportedScore);
       return {
         notices: [describeKeptFiles(edited) ?? [], describeKeptMarks(withMarks), filled?.notices ?? []].flat(),

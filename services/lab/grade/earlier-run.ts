@@ -12,11 +12,14 @@ export const readRows = (bytes: Uint8Array): readonly Row[] =>
     throw new Error(reason);
   }).rows;
 
+/** A 0 may be no mark, so any new score of the same submission replaces it. */
 export const listScores: ListMarks = (bytes) =>
   readRows(bytes)
     .slice(1)
-    .filter(({ cells }) => !/\bno mark\)?$/.test(cells.at(-1) ?? ''))
-    .map((row) => [0, 1, 2].map((column) => cellOf(row, column)).join());
+    .flatMap((row) => {
+      const [name, score, maximum] = [cellOf(row, 0), cellOf(row, 1), cellOf(row, 2)];
+      return score === '0' ? [name] : [name, `${name}: ${score} of ${maximum}`];
+    });
 
 export const listReportedScore: ListMarks = (bytes) =>
   decodeText(bytes).match(/^.*: \d+ of \d+ stages? passed.*/) ?? [];

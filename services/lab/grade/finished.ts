@@ -3,10 +3,11 @@
  * They are in the user's cache, which only that user can read. Each line of the file is a JSON object.
  */
 import { createHash } from 'node:crypto';
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { isObject, parseJson } from '../../../shared/core/json.ts';
 import { release } from '../../../shared/core/release.ts';
+import { removePath } from '../../common/held-files.ts';
 import { findCacheFolder } from '../../common/platform.ts';
 import { reasonOf } from '../failure.ts';
 import type { Summary } from './summary.ts';
@@ -57,7 +58,7 @@ export class FinishedSubmissions {
       const all = existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
       const isOld = (file: string): boolean =>
         Date.now() - Number(statSync(file, { throwIfNoEntry: false })?.mtimeMs) > keptMs;
-      for (const file of [path, ...all.filter(isOld)]) rmSync(file, { force: true });
+      for (const file of [path, ...all.filter(isOld)]) removePath(file);
     });
   }
 

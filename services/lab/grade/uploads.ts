@@ -34,10 +34,10 @@ export const listUploadPaths = (gradebook: string): readonly string[] => [
 export type Messages = Readonly<Record<'notices' | 'problems', readonly string[]>>;
 
 /** Returns whether the file was written. */
-export type WriteFile = (output: Output, content: string | Uint8Array, keepsOld: boolean) => boolean;
+export type Save = (output: Output, content: string | Uint8Array, keepsOld: boolean) => boolean;
 
 interface Uploads {
-  write(marks: readonly Mark[], writeFile: WriteFile): Promise<Messages>;
+  write(marks: readonly Mark[], save: Save): Promise<Messages>;
 }
 
 /** Reads the gradebook before any program runs, so that a wrong file is refused at once. */
@@ -65,12 +65,11 @@ export async function openUploads(
   const option = platform === 'Moodle' ? moodleSeparators[separator] : undefined;
   const choice = option === undefined ? '' : ` (choose the separator "${option}")`;
   return {
-    async write(marks, writeFile) {
+    async write(marks, save) {
       const { csv, reports, counts, problems, notices, marks: filledMarks } = await fill(marks);
       const keepsOld = hasOtherMarks(files.csv, listMarks, filledMarks);
       const zip = await writeZip(reports);
-      if (!writeFile(files.csv, csv, keepsOld) || !writeFile(files.zip, zip, keepsOld))
-        return { notices: [], problems };
+      if (!save(files.csv, csv, keepsOld) || !save(files.zip, zip, keepsOld)) return { notices: [], problems };
       const summary = [
         `Column "${title}" (${pluralise(maximum, 'point')}): ${pluralise(counts.entered, 'mark')} entered, ${counts.kept} kept, ${counts.empty} left empty.`,
         ...(counts.entered === 0

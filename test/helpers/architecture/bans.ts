@@ -23,6 +23,7 @@ const writersOfOwnFiles = [
   'grade/arrange.ts',
   'grade/container/main.ts',
   'grade/copy.ts',
+  'grade/finished.ts',
   'grade/saved-work.ts',
   'launcher/',
   'runner/real-cluster.ts',

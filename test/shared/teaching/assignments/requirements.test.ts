@@ -39,8 +39,8 @@ describe('a built-in stage, a scenario, and a scenario with a check', () => {
   it("all check the assignment's list in place of the defaults", () =>
     expect(rulesFor(4, { check: agreement })).toEqual([[agreement], [agreement], [agreement, terms]]));
 
-  it.each([2, 3])('keep the rules of version %i', (version) =>
-    expect(rulesFor(version)).toEqual([[agreement], [agreement, causality], [terms]]),
+  it.each([2, 3])('in version %i have no common rules, and require no messages', (version) =>
+    expect(rulesFor(version)).toEqual([[agreement], [agreement], [terms]]),
   );
 });
 
@@ -103,7 +103,10 @@ describe('a hidden stage', () => {
   it('needs no warning if the task names its rule', () => {
     const stages = [{ 'built-in': 'election/start' }, { ...secret, check: 'election.causality' }];
     const warningsWith = (task) => read(folderOf(3, { workload: 'election', task, stages })).warnings;
-    expect([warningsWith('Elect.').length, warningsWith('We check election.causality too.')]).toEqual([1, []]);
+    expect([warningsWith('Elect the highest node.').length, warningsWith('We check election.causality too.')]).toEqual([
+      1,
+      [],
+    ]);
   });
 });
 
