@@ -22,7 +22,8 @@ import { importCanvasGrades } from '../programs/importers.ts';
 const grade = (line: string, folder: string) => runOnce(line.replace('grade ', 'grade --trust '), folder);
 
 const scoreOf = ({ submission, score, maxScore, stages }) => [submission, score, maxScore, outcomesOf(stages)];
-const headingsOf = (report: string) => report.match(/^== .*/gm);
+/** A report of this build lists no stages if none has run. */
+const headingsOf = (report: string) => (/^== .*: (?:passed|failed)/m.test(report) ? report.match(/^== .*/gm) : []);
 
 /** The last column of scores.csv is a note for people. */
 function scoresIn(csv: string): readonly (readonly string[])[] {
@@ -86,7 +87,10 @@ describe.each([...equalGradebooks.values()].map(([first]) => first))(
       const resultsIn = (read: (name: string) => Buffer) => ({
         scores: scores && scoresIn(read(scores).toString()),
         filled: marksIn(read(filled).toString()),
-        reports: Object.entries(unzipSync(read(feedback))).map(([name, bytes]) => [name, headingsOf(strFromU8(bytes))]),
+        // A student without a mark got no report from earlier releases.
+        reports: Object.entries(unzipSync(read(feedback))).flatMap(([name, bytes]) =>
+          strFromU8(bytes).includes(': no mark, ') ? [] : [[name, headingsOf(strFromU8(bytes))]],
+        ),
       });
       expect(resultsIn((name) => files[name])).toEqual(
         resultsIn((name) => readFileSync(releasedPath(`${commit}/${name}`))),
@@ -96,7 +100,7 @@ describe.each([...equalGradebooks.values()].map(([first]) => first))(
     it('reads the filled file as that of the last run', async () => {
       const { out, err } = await grade(command, copyInputs(commit, [...words, filled, feedback]));
       expect(out + err).toMatch(/[12] marks? entered/);
-      expect(out + err).not.toContain('-old.csv');
+      expect(out + err).not.toContain('marks that this run does not have');
     });
   },
 );

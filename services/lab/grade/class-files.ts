@@ -111,4 +111,4 @@ export function locateClassFiles(flags: FileFlags, path: string, inputs: readonl
 const describeKeptMarks = (paths: readonly string[]): readonly string[] =>
   paths.length === 0
     ? []
-    : [`The last run had marks that this run does not have. They are kept in ${formatNames(paths)}.`];
+    : [`Earlier files may have marks that this run does not have, so they are kept: ${formatNames(paths)}.`];

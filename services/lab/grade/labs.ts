@@ -66,6 +66,12 @@ export function isNamedAfterAnotherTask(path: string, wanted: string, assignment
   return labs.length > 0 && ![wanted, assignment].some(fits);
 }
 
+/** The task must have a specific name too, because `bully.py` is a program for `election`. */
+export const seemsForAnotherTask = (path: string, wanted: string, assignment: string): boolean =>
+  !isNamedAfterTask(path, wanted, assignment) &&
+  isNamedAfterAnotherTask(path, wanted, assignment) &&
+  [wanted, assignment].some((name) => isNamedAfterAnotherTask(name, path));
+
 /** `myRing.py` and `ringfinal.rar` are named after `ring`. `string.py` is not, nor is its test, `test_ring.py`. */
 export function isNamedAfterTask(path: string, wanted: string, assignment = wanted): boolean {
   const words = wordsOf(path);

@@ -7,7 +7,7 @@ import type { Commands } from './commands.ts';
 import { stemOf } from './entries.ts';
 import { formatNames, isLibrary, isNamedAs, removeDownloadNumber, simplifyName } from './file-names.ts';
 import { importsLibrary } from './imports.ts';
-import { isNamedAfterAnotherTask, isNamedAfterTask } from './labs.ts';
+import { isNamedAfterAnotherTask, isNamedAfterTask, seemsForAnotherTask } from './labs.ts';
 
 /** Saved work may have a program in several languages. `problem` says why there is none. */
 export type Choice =
@@ -21,6 +21,8 @@ export interface TaskNames {
 }
 
 const extensions = /^\.(?:py|[cm]?[jt]s|java|c)$/;
+
+const isJava = (path: string): boolean => simplifyName(path).endsWith('.java');
 
 /** Some platforms accept no source files, but text. */
 function extensionOf(path: string, { sourceOf }: Contents): string {
@@ -58,7 +60,7 @@ function javaCommands(path: string, contents: Contents): Commands {
 function commandsFor(path: string, contents: Contents, { programs }: TaskNames): Commands {
   const extension = extensionOf(path, contents);
   const name = programs.find((each) => each.endsWith(extension)) ?? stemOf(programs.at(-1) ?? '') + extension;
-  if (extension === '.java') return javaCommands(path, contents);
+  if (isJava(path)) return javaCommands(path, contents);
   if (extension !== '.c') return { command: [extension === '.py' ? 'python3' : 'node', name] };
   // Older compilers only warn of an undeclared function.
   const files = [...new Set([name, ...listParts(path, contents)])].join(' ');
@@ -84,8 +86,12 @@ function findBest(sources: readonly string[], contents: Contents, task: TaskName
     forTask.filter(isNamed),
     sources.filter(isSkeleton).slice(0, 1),
     programs,
-    // The commands of Java and C name the file itself, so they would take another task's program for this one's.
-    written.filter((path) => !/\.(?:java|c)$/.test(simplifyName(path))),
+    // Java's commands name the file itself, so nothing would later doubt another task's program.
+    written.filter(
+      (path) =>
+        looksLikeProgram(sourceOf(path)) && !(isJava(path) && seemsForAnotherTask(path, wanted, task.assignment)),
+    ),
+    written.filter((path) => !isJava(path)),
   ];
   return choices.find(({ length }) => length > 0) ?? [];
 }
@@ -98,7 +104,10 @@ export function chooseCommands(contents: Contents, task: TaskNames): Choice {
   const found = best.map((path) => commandsFor(path, contents, task));
   const [first, ...others] = new Map(found.map((commands) => [JSON.stringify(commands), commands])).values();
   if (first === undefined)
-    return { problem: 'there is no program for this task in Python, JavaScript, Java or C', remarks: describeFiles(files) };
+    return {
+      problem: 'there is no program for this task in Python, JavaScript, Java or C',
+      remarks: describeFiles(files),
+    };
   if (others.length === 0 || best.every((path) => saved.own.includes(path))) return { commands: [first, ...others] };
   return { problem: `several files could be the program: ${formatNames(best, 10)}`, remarks: [] };
 }

@@ -7,7 +7,7 @@ import { listAllWords } from './commands.ts';
 import { stemOf } from './entries.ts';
 import { isArchive, isLibrary, isNotebook, isUnread, simplifyName } from './file-names.ts';
 import { findImportedFiles, importsLibrary, startsProcesses } from './imports.ts';
-import { isNamedAfterAnotherTask, isNamedAfterTask } from './labs.ts';
+import { isNamedAfterAnotherTask, isNamedAfterTask, seemsForAnotherTask } from './labs.ts';
 
 export interface Candidate {
   readonly path: string;
@@ -54,12 +54,7 @@ export function listSourceFiles(search: Search, choice = chooseCandidates(search
     const isSavedForOther = saved.others.includes(path);
     if (isSavedForOther && (hasOwn || inOtherLanguage !== undefined)) return 'other';
     if (saved.own.includes(path) || hasWantedName(path, search)) return 'own';
-    // The task must have a specific name too, because `bully.py` is a program for `election`.
-    const isOtherTask =
-      !isNamedAfterTask(path, wanted, assignment) &&
-      isNamedAfterAnotherTask(path, wanted, assignment) &&
-      [wanted, assignment].some((name) => isNamedAfterAnotherTask(name, path));
-    return isSavedForOther || isOtherTask ? 'doubtful' : 'own';
+    return isSavedForOther || seemsForAnotherTask(path, wanted, assignment) ? 'doubtful' : 'own';
   }
 
   const forTask = alternatives

@@ -74,7 +74,8 @@ const derivedFiles = {
   'grade --gradebook': [
     ['grades-filled.csv', 'grades-feedback.zip'],
     (at) => grade(at, '--gradebook', at('grades.csv')),
-    2,
+    0,
+    '-old.',
   ],
 };
 
@@ -135,13 +136,14 @@ describe.each(Object.entries(fileOptions))('%s', (_, commandLines) => {
   });
 });
 
-it.each(Object.entries(derivedFiles))('%s keeps foreign files', async (_, [names, commandLine, code]) => {
+it.each(Object.entries(derivedFiles))('%s keeps foreign files', async (_, [names, commandLine, code, suffix = '.']) => {
   const at = createFolder({ 'grades.csv': gradebook, ...Object.fromEntries(names.map((name) => [name, 'my work\n'])) });
+  const kept = names.map((name) => at(name.replace('.', suffix)));
   expect(await lockstep(...commandLine(at))).toMatchObject({
     code,
-    err: code === 2 ? expect.stringContaining(`${at(names[0])} exists`) : '',
+    err: code === 2 || suffix !== '.' ? expect.stringContaining(code === 2 ? `${kept[0]} exists` : kept[0]) : '',
   });
-  expect(names.map((name) => read(at(name)))).toEqual(names.map(() => 'my work\n'));
+  expect(kept.map((path) => read(path))).toEqual(names.map(() => 'my work\n'));
 });
 
 it('the report of an exercise with a program of your own does not replace a foreign file', async () => {

@@ -10,7 +10,7 @@ const texts = {
 const hello = 'int main(void) { return 0; }';
 
 /** A file is its path, or its path and its text. */
-function choose(files, own = []) {
+function choose(files, own = [], task = 'ring') {
   const sources = new Map(files.map((file) => (Array.isArray(file) ? file : [file, texts[file.split('.')[1]] ?? ''])));
   const contents = {
     files: [...sources.keys()],
@@ -18,7 +18,7 @@ function choose(files, own = []) {
     sourceOf: (path) => sources.get(path),
     isSkeleton: (path) => sources.get(path) === 'skeleton',
   };
-  const choice = chooseCommands(contents, { assignment: 'ring', programs: ['ring.py', 'ring.mjs', 'ring.mts'] });
+  const choice = chooseCommands(contents, { assignment: task, programs: [`${task}.py`, `${task}.mjs`, `${task}.mts`] });
   return (
     choice.problem ?? choice.commands.map(({ build, command }) => [build ?? [], command.join(' ')].flat().join('; '))
   );
@@ -77,3 +77,6 @@ it('runs each language of saved work', () =>
     'python3 ring.py',
     'node ring.mjs',
   ]));
+
+it('takes a program that is named after an algorithm, if the task is not', () =>
+  expect(choose(['Ring.java', ['Node.java', 'class Node {}']], [], 'lab6')).toEqual([`${javac} Ring.java; java Ring`]));
