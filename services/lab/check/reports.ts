@@ -115,8 +115,10 @@ export function formatTextReport(whole: Report): string {
 }
 
 /** If the program has never answered, all stages would say the same. */
-function describeNoStart({ results, stopReason, startError, replayCommandOf }: Report): string | undefined {
-  if (results.every(({ status }) => status === 'not-run')) return `No stage was run: ${printable(stopReason)}`;
+function describeNoStart(report: Report): string | undefined {
+  const { results, stopReason, whyNoMark, startError, replayCommandOf } = report;
+  if (results.every(({ status }) => status === 'not-run'))
+    return whyNoMark === stopReason ? 'No stage was run.' : `No stage was run: ${printable(stopReason)}`;
   if (startError === undefined || replayCommandOf !== undefined) return undefined;
   const failure = results.find((result) => result.failure !== undefined)?.failure;
   const finding = failure === undefined ? [] : formatFinding({ ...failure.secret, invariant: failure.invariant });

@@ -97,7 +97,7 @@ export function locateClassFiles(flags: FileFlags, path: string, inputs: readonl
       for (const { name, report } of graded) writeText(reports.get(name), report, listReportedScore);
       return {
         notices: [describeKeptFiles(edited) ?? [], describeKeptMarks(withMarks), filled?.notices ?? []].flat(),
-        problems: [...(filled?.problems ?? []), ...failures],
+        problems: [...(filled?.problems ?? []), ...shorten(failures)],
         isComplete: failures.length === 0,
       };
     }
@@ -112,3 +112,7 @@ const describeKeptMarks = (paths: readonly string[]): readonly string[] =>
   paths.length === 0
     ? []
     : [`Earlier files may have marks that this run does not have, so they are kept: ${formatNames(paths)}.`];
+
+/** On a full disk, the report of every student fails. */
+const shorten = (failures: readonly string[]): readonly string[] =>
+  failures.length <= 5 ? failures : [...failures.slice(0, 3), `${failures.length - 3} more files cannot be written.`];
