@@ -74,7 +74,7 @@ export class ProtectedFile extends Failure {
   }
 }
 
-export function refuseForeignFile(path: string, { noun }: FileKind): never {
+function refuseForeignFile(path: string, { noun }: FileKind): never {
   throw new ProtectedFile(
     `${path} exists, and is not ${noun} that Lockstep wrote, or it has been edited. Choose another name, or delete the file first.`,
   );

@@ -42,8 +42,7 @@ export const createChecker =
 
     function onBuild({ problem, output }: BuildResult): void {
       report({ buildOutput: output });
-      if (problem !== undefined)
-        report({ outcome: 'not-started', stopReason: failedBuild, fullStopReason: problem });
+      if (problem !== undefined) report({ outcome: 'not-started', stopReason: failedBuild, fullStopReason: problem });
     }
 
     try {

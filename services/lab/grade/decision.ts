@@ -126,7 +126,9 @@ function findDoubtOfRun(attempt: Attempt): string | undefined {
   const { startError, stopReason } = attempt;
   if (missesPackage(attempt)) return 'the program needs a module or a package that is not installed';
   if (startError === undefined) return stopReason;
-  return startError.isCertain ? undefined : `${stopReason ?? 'the program could not start'}, perhaps because of the command`;
+  return startError.isCertain
+    ? undefined
+    : `${stopReason ?? 'the program could not start'}, perhaps because of the command`;
 }
 
 /** Why the best candidate may not be the student's program. */

@@ -12,7 +12,15 @@ import { isSourceName } from '../../common/program/start-failure.ts';
 import { looksLikeProgram, maxSourceBytes } from './by-name.ts';
 import { copyLimits } from './copy.ts';
 import { type Entry, openZip, stemOf } from './entries.ts';
-import { isDocument, isLibrary, isNamedAs, isOtherArchive, isPackageFolder, isZipName, simplifyName } from './file-names.ts';
+import {
+  isDocument,
+  isLibrary,
+  isNamedAs,
+  isOtherArchive,
+  isPackageFolder,
+  isZipName,
+  simplifyName,
+} from './file-names.ts';
 import { findOnlyCandidate } from './labs.ts';
 
 /** The file that the command names, such as `ring.py`, or else `ring.*`. */
@@ -44,7 +52,8 @@ export async function holdsProgram(entry: Entry, wanted: Wanted, depth = 0): Pro
   }
   if (isZipName(name) || isOtherArchive(name) || isWanted(entry, wanted)) return true;
   const simple = simplifyName(name);
-  const isSource = isSourceName(simple) && !isLibrary(name) && ['.*', extname(simple)].includes(extname(wanted ?? simple));
+  const isSource =
+    isSourceName(simple) && !isLibrary(name) && ['.*', extname(simple)].includes(extname(wanted ?? simple));
   if (kind !== 'file' || !isSource || entry.bytes > maxSourceBytes) return false;
   return looksLikeProgram(await readBytes(entry.read()).then(decodeText, () => ''));
 }

@@ -37,7 +37,9 @@ export async function surveySubmission(submission: Submission, options: SurveyOp
       const digest = digestOf(submission, folder);
       if (commands !== undefined) return { digest, commands: [commands] };
       const choice = chooseCommands(readContents(root, files, skeletons, task.assignment), task);
-      return 'problem' in choice ? { digest, ...choice, remarks: [...remarks, ...choice.remarks] } : { digest, ...choice };
+      return 'problem' in choice
+        ? { digest, ...choice, remarks: [...remarks, ...choice.remarks] }
+        : { digest, ...choice };
     });
   } catch (error) {
     return { failure: reasonOf(error) };

@@ -27,7 +27,8 @@ export function leadershipOf(state: StateView | undefined): Leadership {
 }
 
 function keyOf(leadership: Leadership): string {
-  if (leadership.kind === 'split-brain') return leadership.nodes.map(({ name, term }) => `${name} ${termNumberOf(term)}`).join();
+  if (leadership.kind === 'split-brain')
+    return leadership.nodes.map(({ name, term }) => `${name} ${termNumberOf(term)}`).join();
   return leadership.kind === 'leader' ? `${leadership.name} ${leadership.term}` : '';
 }
 
@@ -44,6 +45,7 @@ export function transitionsBetween(before: StateView | undefined, after: StateVi
   if (keyOf(leadership) === keyOf(leadershipOf(before))) return nodes;
   const former = after.nodes.find(({ name }) => name === before?.leader);
   // A node that has just restarted can win before the console hears from it.
-  const hasUnseenLeader = leadership.kind === 'no-leader' && former?.up && former.leader !== null && former.leader !== former.name;
+  const hasUnseenLeader =
+    leadership.kind === 'no-leader' && former?.up && former.leader !== null && former.leader !== former.name;
   return hasUnseenLeader ? nodes : [...nodes, leadership];
 }

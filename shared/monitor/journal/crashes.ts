@@ -142,7 +142,8 @@ export class CrashCutter implements Cutter {
       else if (this.#past.state.up.has(node)) this.#withdraw(crash);
     } else if (event.kind === 'node.switched' && event.mutex !== head.algorithm) this.#interrupt(crash, atUs);
     // What the restarted lock needs of the member begins with that lock.
-    else if (event.kind === 'node.opened' && head.how === 'still-down' && crash.id === undefined) this.#end(crash, atUs);
+    else if (event.kind === 'node.opened' && head.how === 'still-down' && crash.id === undefined)
+      this.#end(crash, atUs);
     else if (event.kind === 'mutex.entered') this.#add(crash);
     else if (event.kind === 'message.sent' && isDown) this.#addSent(crash, event);
     else if (event.kind === 'election.elected' && event.leader === node) this.#addLeader(crash, node, atUs);

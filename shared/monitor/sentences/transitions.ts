@@ -5,7 +5,9 @@ import type { Transition } from '../frames/transitions.ts';
 export function describeTransition(transition: Transition): string {
   switch (transition.kind) {
     case 'node':
-      return transition.state === 'running' ? `${transition.name} is up and running` : `${transition.name} is ${transition.state}`;
+      return transition.state === 'running'
+        ? `${transition.name} is up and running`
+        : `${transition.name} is ${transition.state}`;
     case 'no-leader':
       return 'there is no leader';
     case 'leader':

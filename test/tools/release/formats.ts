@@ -168,6 +168,11 @@ export const formats: readonly StoredFormat[] = [
     write: writeWork,
   },
   { name: 'notes of a report', pattern: 'report-notes.json', versionOf: readMarker, write: writeNotes },
-  { name: 'stored run', pattern: 'stored-run*.jsonl', versionOf: (content) => versionOf(`${content}`), write: writeStoredRun },
+  {
+    name: 'stored run',
+    pattern: 'stored-run*.jsonl',
+    versionOf: (content) => versionOf(`${content}`),
+    write: writeStoredRun,
+  },
   { name: 'saved work', pattern: 'lab-record/*.zip', versionOf: readWorkVersion, write: writeWork },
 ];

@@ -72,8 +72,8 @@ export function useRunChoice(): RunChoice {
     else {
       shown.value = { chosen: id, run: undefined, status: 'Loading…' };
       void load(id).then((loaded) => {
-if (shown.peek().chosen === id) shown.value = loaded;
-});
+        if (shown.peek().chosen === id) shown.value = loaded;
+      });
     }
   }
 

@@ -40,7 +40,14 @@ it('loses only the line in which a byte is wrong, and says so', async () => {
   for (const [i, line] of all.slice(0, -1).entries()) {
     if (line.startsWith('{"outline"') && i % 20 !== 0) continue;
     // The line is still JSON.
-    const damaged = parseRunFile(all.with(i, line.replace(/\d/, (digit) => `${(Number(digit) % 9) + 1}`)).join('\n'));
+    const damaged = parseRunFile(
+      all
+        .with(
+          i,
+          line.replace(/\d/, (digit) => `${(Number(digit) % 9) + 1}`),
+        )
+        .join('\n'),
+    );
     expect(count(journal) - count(damaged.journal), line).toBe(/^\{"(episodes|changes)"/.test(line) ? 1 : 0);
     expect(damaged.journal.run).toEqual({ id: 'run-1', gaps: [], isDamaged: true });
     expect(reportOf(damaged)).toContain('is damaged');

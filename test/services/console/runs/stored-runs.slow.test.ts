@@ -94,7 +94,9 @@ it('starts no second write while the disk is slow, and then writes all that it h
   const { runs, monitor, cluster } = await start(folder);
   const { writeFile } = fs.promises;
   const disk = Promise.withResolvers();
-  const slow = vi.spyOn(fs.promises, 'writeFile').mockImplementation((...args) => disk.promise.then(() => writeFile(...args)));
+  const slow = vi
+    .spyOn(fs.promises, 'writeFile')
+    .mockImplementation((...args) => disk.promise.then(() => writeFile(...args)));
   syncBuiltinESMExports();
   onTestFinished(() => {
     slow.mockRestore();
