@@ -173,7 +173,7 @@ describe('grade', () => {
     );
     expect(code).toBe(0);
     // The warning depends on this machine's Python.
-    expect(err).toMatch(/^Read as a plain folder with 4 submissions\.\n(?:Warning: 1 program .* Python .*\n)?$/);
+    expect(err).toMatch(/^Read as a plain folder with 4 submissions\.\n(?:Warning: a program .* Python .*\n)?$/);
     const rows = out.split('\n').slice(1, -1);
     expect(rows.map((row) => row.split(',', 2).join())).toEqual([
       "'=crashes,0",
