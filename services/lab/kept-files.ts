@@ -39,6 +39,9 @@ export function keepCopy(path: string, reserved: ReadonlySet<string>): string {
   }
 }
 
+/** The path that `keepCopy` has copied to `path`. Any other path stays as it is. */
+export const originalOf = (path: string): string => path.replace(/-old(?:-\d+)?(?=(?:\.\w+)?$)/, '');
+
 function copyTo(path: string, source: number): void {
   const file = openSync(path, 'wx', fstatSync(source).mode & 0o666);
   try {

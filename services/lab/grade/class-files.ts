@@ -73,7 +73,8 @@ export function locateClassFiles(flags: FileFlags, path: string, inputs: readonl
 
     async function write(table: string, graded: readonly Summary[]): ReturnType<ClassFiles['write']> {
       const failures: string[] = [];
-      const [edited, withMarks]: [(string | undefined)[], string[]] = [[], []];
+      const edited: string[] = [];
+      const withMarks: string[] = [];
       const save: Save = (output, content, keepsOld) => {
         try {
           const kept = output.writeQuietly([content], { keepsOld });
@@ -84,8 +85,11 @@ export function locateClassFiles(flags: FileFlags, path: string, inputs: readonl
           return false;
         }
       };
-      const writeText = (output: Output | undefined, text: string, listMarks: ListMarks): void =>
-        void (output && save(output, text, hasOtherMarks(output, listMarks, listMarks(Buffer.from(text)))));
+      function writeText(output: Output | undefined, text: string, listMarks: ListMarks): void {
+        if (output === undefined) return;
+        const keepsOld = hasOtherMarks(output, listMarks, listMarks(Buffer.from(text)));
+        save(output, text, keepsOld);
+      }
 
       writeText(scores, table, listScores);
       const marks = graded.map(({ score, report }, i) => ({

@@ -32,7 +32,7 @@ export function findWantedFile({ command, build }: Commands): string | undefined
   return wanted && posix.normalize(wanted);
 }
 
-function findInterpreter(name: string): 'python3' | 'node' | undefined {
+export function findInterpreter(name: string): 'python3' | 'node' | undefined {
   if (/\.py$/i.test(name)) return 'python3';
   return /\.[cm]?[jt]s$/i.test(name) ? 'node' : undefined;
 }

@@ -54,8 +54,9 @@ function findType(output: string, sources: Sources): string | undefined {
   const type = /(\w+)(?: \[\w+\])?(?::|$)/.exec(findErrorLine(output) ?? '')?.[1];
   if (type === undefined) return undefined;
   const stem = type.replace(/(?:Error|Exception)$/, '');
-  const isDeclared = sources.values().some((text) => new RegExp(`\\bclass ${type}\\b`).test(text));
-  return stem === '' || standardTypes.has(stem) || isDeclared ? type : undefined;
+  if (stem === '' || standardTypes.has(stem)) return type;
+  const declaration = new RegExp(`\\bclass ${type}\\b`);
+  return sources.values().some((text) => declaration.test(text)) ? type : undefined;
 }
 
 /** Such as `AttributeError in ring.py, line 13: self.alive.delete(peer)`. A report with secret seeds may show it. */

@@ -3,14 +3,14 @@ import { posix } from 'node:path';
 import { describeFiles } from './advice.ts';
 import { looksLikeProgram } from './by-name.ts';
 import type { Contents } from './candidates.ts';
-import type { Commands } from './commands.ts';
+import { type Commands, findInterpreter } from './commands.ts';
 import { stemOf } from './entries.ts';
 import { formatNames, isLibrary, isNamedAs, removeDownloadNumber, simplifyName } from './file-names.ts';
 import { importsLibrary } from './imports.ts';
 import { isNamedAfterAnotherTask, isNamedAfterTask, seemsForAnotherTask } from './labs.ts';
 
 /** Saved work may have a program in several languages. `problem` says why there is none. */
-export type Choice =
+export type CommandChoice =
   | { readonly commands: readonly [Commands, ...Commands[]] }
   | { readonly problem: string; readonly remarks: readonly string[] };
 
@@ -61,7 +61,8 @@ function commandsFor(path: string, contents: Contents, { programs }: TaskNames):
   const extension = extensionOf(path, contents);
   const name = programs.find((each) => each.endsWith(extension)) ?? stemOf(programs.at(-1) ?? '') + extension;
   if (isJava(path)) return javaCommands(path, contents);
-  if (extension !== '.c') return { command: [extension === '.py' ? 'python3' : 'node', name] };
+  const interpreter = findInterpreter(name);
+  if (interpreter !== undefined) return { command: [interpreter, name] };
   // Older compilers only warn of an undeclared function.
   const files = [...new Set([name, ...listParts(path, contents)])].join(' ');
   return { build: `gcc -fpermissive -pthread -o program ${files} -lm`, command: ['./program'] };
@@ -96,7 +97,7 @@ function findBest(sources: readonly string[], contents: Contents, task: TaskName
   return choices.find(({ length }) => length > 0) ?? [];
 }
 
-export function chooseCommands(contents: Contents, task: TaskNames): Choice {
+export function chooseCommands(contents: Contents, task: TaskNames): CommandChoice {
   const { files, saved } = contents;
   const all = [...new Set([...saved.own, ...files])];
   const sources = all.filter((path) => !isLibrary(path) && extensions.test(extensionOf(path, contents)));

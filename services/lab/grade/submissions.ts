@@ -8,6 +8,7 @@ import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
 import { printable, printableLines } from '../../../shared/core/text/printable.ts';
 import { isFolder } from '../../common/files.ts';
 import { Failure, reasonOf, usageFailure } from '../failure.ts';
+import { originalOf } from '../kept-files.ts';
 import { takeCanvasSubmissions } from './canvas.ts';
 import { type Entry, type FileEntry, findFreeName, listFolder, maxZipRecords, openZip, stemOf } from './entries.ts';
 import { formatNames, isDocument, isLibrary, isOtherArchive, isZipName } from './file-names.ts';
@@ -87,9 +88,8 @@ export async function openSubmissions(path: string, options: ClassOptions = {}):
   }
 }
 
-/** The earlier content of `scores.csv` is kept as `scores-old.csv`. */
 const isIgnored = (path: string, { ignored = [] }: ClassOptions): boolean =>
-  [path, path.replace(/-old(?:-\d+)?(?=(?:\.\w+)?$)/, '')].some((each) => ignored.includes(each));
+  [path, originalOf(path)].some((each) => ignored.includes(each));
 
 const isVisible = ({ name }: Entry): boolean => !name.startsWith('.');
 

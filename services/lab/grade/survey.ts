@@ -6,12 +6,12 @@ import { reasonOf } from '../failure.ts';
 import { readContents } from './arrange.ts';
 import type { Commands } from './commands.ts';
 import { type CopyOptions, withCopy } from './grade-submission.ts';
-import { type Choice, chooseCommands, type TaskNames } from './own-language.ts';
+import { type CommandChoice, chooseCommands, type TaskNames } from './own-language.ts';
 import type { Submission } from './platforms.ts';
 import { walk } from './walk.ts';
 
 /** `digest` changes with the submission. `failure` is one of Lockstep or of the machine. */
-export type Survey = ({ readonly digest: string } & Choice) | { readonly failure: string };
+export type Survey = ({ readonly digest: string } & CommandChoice) | { readonly failure: string };
 
 interface SurveyOptions extends CopyOptions {
   /** The lecturer's. */
