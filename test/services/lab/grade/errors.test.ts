@@ -29,14 +29,21 @@ it.each([
 );
 
 it.each([
-  traceback('Seed987654321Error: 987654321'),
-  traceback('KeyError: 987654321', 987654321),
-  traceback('KeyError: 1').replace('/tmp/a b/ring.py', '987654321.py'),
-  traceback('s987654321.KeyError'),
-  'KeyError [987654321]: x\n    at 987654321 (ring.mjs:2:987654321)',
-])('quotes nothing that a program has made up: %#', (output) =>
-  expect(describeError(output, sources)).not.toContain('987654321'),
-);
+  [traceback('Seed987654321Error: 987654321'), 'See ring.py, line 2: alive.delete(peer)'],
+  [traceback('KeyError: 987654321', 987654321), 'KeyError in ring.py, line 1: class NoRingError(Exception): pass'],
+  [
+    traceback('KeyError: 1').replace('/tmp/a b/ring.py', '987654321.py'),
+    'KeyError in ring.py, line 1: class NoRingError(Exception): pass',
+  ],
+  [traceback('s987654321.KeyError'), 'KeyError in ring.py, line 2: alive.delete(peer)'],
+  [
+    'KeyError [987654321]: x\n    at 987654321 (ring.mjs:2:987654321)',
+    'KeyError in ring.mjs, line 2: alive.remove(peer);',
+  ],
+])('quotes nothing that a program has made up: %#', (output, description) => {
+  expect(describeError(output, sources)).not.toContain('987654321');
+  expect(describeError(output, sources)).toBe(description);
+});
 
 it.each([
   ['start', traceback("SyntaxError: expected ':'"), true, true],
