@@ -9,7 +9,7 @@
 import { randomInt } from 'node:crypto';
 import { z } from 'zod';
 import { recordNodeFault } from '../../../shared/monitor/commands/fault-records.ts';
-import { groupAt, recordCommand, toGivenCommand } from '../../../shared/monitor/commands/given.ts';
+import { recordCommand } from '../../../shared/monitor/commands/given.ts';
 import { holderWord, meansHolder } from '../../../shared/monitor/commands/holder.ts';
 import { isProcessCommand, processCommands } from '../../../shared/monitor/commands/process-commands.ts';
 import { checkTerm, invalidCommand, noMemberUp, switchConflict } from '../../../shared/monitor/commands/refusals.ts';
@@ -18,6 +18,7 @@ import { scramble } from '../../../shared/monitor/commands/scramble.ts';
 import { isTimelineCommand, timelineCommands } from '../../../shared/monitor/commands/timeline-plans.ts';
 import type { CommandExecutor } from '../../../shared/monitor/frames/live-frames.ts';
 import type { GivenCommand } from '../../../shared/monitor/frames/records.ts';
+import { groupAt, toGivenCommand } from '../../../shared/monitor/journal/given-command.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
 import {

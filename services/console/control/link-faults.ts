@@ -8,11 +8,12 @@
 
 import { programPartsOf } from '../../../shared/core/program.ts';
 import { recordHeal, recordLinkFault } from '../../../shared/monitor/commands/fault-records.ts';
-import { linksOf, recordCommand, toGivenCommand } from '../../../shared/monitor/commands/given.ts';
+import { recordCommand } from '../../../shared/monitor/commands/given.ts';
 import { invalidCommand, noSuchFault } from '../../../shared/monitor/commands/refusals.ts';
 import type { CommandOutcome } from '../../../shared/monitor/commands/results.ts';
 import { isNth } from '../../../shared/monitor/frames/fault-view.ts';
 import type { FaultView } from '../../../shared/monitor/frames/live-frames.ts';
+import { linksOf, toGivenCommand } from '../../../shared/monitor/journal/given-command.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
 import type { LinkCommand } from '../../../shared/monitor/types.ts';

@@ -3,8 +3,9 @@
  */
 import { findNode, foldName, listChoices } from '../../../shared/core/text/names.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
-import { describeSplitBrain, leadersOf } from '../../../shared/monitor/frames/leaders.ts';
+import { leadersOf } from '../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { describeSplitBrain } from '../../../shared/monitor/sentences/alerts.ts';
 import { type ConsoleEndpoint, sendCommand } from '../client/console-client.ts';
 import type { RunningCluster } from '../client/find.ts';
 import { type LiveFlags, openCluster } from '../client/open.ts';

@@ -1,9 +1,9 @@
 /** Lessons on Cristian's algorithm: a path that is slower in one direction, and a client without its server. */
 
 import { decisionsIn } from '../../../shared/monitor/journal/corrections.ts';
+import { arrivalOf } from '../../../shared/monitor/journal/messages.ts';
 import { arrowsOf } from '../../../shared/monitor/steps/arrows.ts';
 import {
-  arrivalOf,
   diagramOf,
   markAt,
   messageName,

@@ -4,12 +4,12 @@
  */
 
 import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { arrivalOf } from '../../../shared/monitor/journal/messages.ts';
 import { describeRule, findAlgorithm, purposeOf, titleOf } from '../../../shared/monitor/sentences/algorithms.ts';
 import { sumMessages } from '../../../shared/monitor/sentences/election.ts';
 import { formatTermNumber, formatTimeSpan } from '../../../shared/monitor/sentences/format.ts';
 import { arrowsOf } from '../../../shared/monitor/steps/arrows.ts';
 import {
-  arrivalOf,
   barOf,
   diagramOf,
   type Layer,

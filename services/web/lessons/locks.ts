@@ -1,11 +1,11 @@
 /** Lessons on mutual exclusion: all nodes request the lock at once, and a holder outlasts its lease. */
 
 import type { ConsoleEvent, ConsoleEventOf } from '../../../shared/monitor/frames/live-frames.ts';
+import { arrivalOf } from '../../../shared/monitor/journal/messages.ts';
 import { purposeOf } from '../../../shared/monitor/sentences/algorithms.ts';
 import { formatTimeSpan } from '../../../shared/monitor/sentences/format.ts';
 import { arrowsOf } from '../../../shared/monitor/steps/arrows.ts';
 import {
-  arrivalOf,
   barOf,
   diagramOf,
   type Layer,

@@ -1,14 +1,8 @@
 /** The lesson on Ricart and Agrawala's lock: one request, two requests at once, and a crash. */
 
+import { arrivalOf } from '../../../shared/monitor/journal/messages.ts';
 import { arrowsOf } from '../../../shared/monitor/steps/arrows.ts';
-import {
-  arrivalOf,
-  barOf,
-  diagramOf,
-  type Layer,
-  markAt,
-  withoutNames,
-} from '../../../shared/monitor/steps/pictures.ts';
+import { barOf, diagramOf, type Layer, markAt, withoutNames } from '../../../shared/monitor/steps/pictures.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { enterCommand, killCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';

@@ -1,7 +1,8 @@
 /** The lesson on the ring election with a list. */
 
+import { arrivalOf } from '../../../shared/monitor/journal/messages.ts';
 import { arrowsOf } from '../../../shared/monitor/steps/arrows.ts';
-import { arrivalOf, type LessonNode, type RingPicture } from '../../../shared/monitor/steps/pictures.ts';
+import type { LessonNode, RingPicture } from '../../../shared/monitor/steps/pictures.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { electCommand, killCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';

@@ -1,7 +1,8 @@
 /** The lesson on the token ring: two nodes want to enter, and the later one is nearer to the token. */
 
+import { arrivalOf } from '../../../shared/monitor/journal/messages.ts';
 import { arrowsOf } from '../../../shared/monitor/steps/arrows.ts';
-import { arrivalOf, type RingPicture } from '../../../shared/monitor/steps/pictures.ts';
+import type { RingPicture } from '../../../shared/monitor/steps/pictures.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { enterCommand, killCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';

@@ -8,9 +8,9 @@ import { programFamilyOf } from '../../core/message-names.ts';
 import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import { sameStepUs } from '../../simulation/diagram/in-order.ts';
 import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
-import { arrivalOf } from '../steps/pictures.ts';
 import type { Answer, Correction, Decision, RecordedMessage } from './episodes.ts';
 import { findFit } from './fits.ts';
+import { arrivalOf } from './messages.ts';
 import { roundsIn } from './rounds.ts';
 
 type Sample = ConsoleEventOf<'cristian.sampled' | 'marzullo.sampled'>;

@@ -5,8 +5,8 @@ import { maxExchanges } from '../../algorithms/clocks/estimation/track.ts';
 import { ppm } from '../../core/time.ts';
 import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
-import { arrivalOf } from '../steps/pictures.ts';
 import type { Decision, Fit, RecordedMessage } from './episodes.ts';
+import { arrivalOf } from './messages.ts';
 
 type Fitted = ConsoleEventOf<'clock.fitted'>;
 type Exchange = Fitted['heard'][number];

@@ -7,6 +7,8 @@ import type { RecordedMessage } from './episodes.ts';
 
 type Message = { -readonly [K in keyof RecordedMessage]: RecordedMessage[K] };
 
+export const arrivalOf = ({ sentUs, delayUs }: RecordedMessage): number => sentUs + delayUs;
+
 /** Returns the first `limit` messages that were sent. `events` must be in order. */
 export function messagesIn(
   events: readonly HistoryEvent[],

@@ -5,7 +5,7 @@ import { expandTimeline, nodeOf } from '../../runtime/faults/intervals.ts';
 import { suspends, takesDown } from '../../runtime/faults/overlap.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import type { RunStart } from '../../simulation/scenario/scenario.ts';
-import { groupAt, toGivenCommand } from '../commands/given.ts';
+import { groupAt, toGivenCommand } from './given-command.ts';
 
 type PauseNote = { readonly node: NodeId; readonly trueUs: number } & (
   | { readonly kind: 'node.silent'; readonly state: 'paused' }

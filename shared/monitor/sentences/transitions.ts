@@ -1,5 +1,5 @@
-import { describeSplitBrain } from '../frames/leaders.ts';
 import type { Transition } from '../frames/transitions.ts';
+import { describeSplitBrain } from './alerts.ts';
 
 /** One line of a log. */
 export function describeTransition(transition: Transition): string {

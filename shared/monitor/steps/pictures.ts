@@ -153,8 +153,6 @@ export const withoutIds = (nodes: readonly LessonNode[]): readonly LessonNode[] 
 /** The textbook's name of a message: `bully.ok` is OK. */
 export const messageName = ({ kind }: Pick<Message, 'kind'>): string => messageNameOf(kind);
 
-export const arrivalOf = ({ sentUs, delayUs }: Message): number => sentUs + delayUs;
-
 export const markAt = (node: number, atUs: number, text: string, kind: Mark['kind'] = 'step'): Mark => ({
   node,
   atUs,

@@ -5,7 +5,7 @@ import { Recording } from '../../../services/web/data/simulation/worker/recordin
 import { verdictLineOf } from '../../../services/web/views/overview/summary-lines.ts';
 import { describeFaults } from '../../../services/web/views/part-view/part-status.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
-import { findAlerts } from '../../../shared/monitor/frames/leaders.ts';
+import { findAlerts } from '../../../shared/monitor/sentences/alerts.ts';
 import { describeLastElection } from '../../../shared/monitor/sentences/election-result.ts';
 import { inTimeOrder, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
 import { readHistory } from '../../../shared/simulation/formats/history-reader.ts';

@@ -5,8 +5,8 @@
  */
 
 import { type Problem, type Severity, splitByStanding, worstOf } from '../../../../shared/checkers/standing.ts';
-import { findAlerts } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { findAlerts } from '../../../../shared/monitor/sentences/alerts.ts';
 import { summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
 import { formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';

@@ -2,8 +2,9 @@
 
 import { type Problem, worstOf } from '../../../../shared/checkers/standing.ts';
 import { isSilent } from '../../../../shared/core/node-state.ts';
-import { findAlerts, granteeOf, holdersOf } from '../../../../shared/monitor/frames/leaders.ts';
+import { granteeOf, holdersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { findAlerts } from '../../../../shared/monitor/sentences/alerts.ts';
 import { hasCoordinator } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
 import { describeHolders } from '../../../../shared/monitor/sentences/waits.ts';

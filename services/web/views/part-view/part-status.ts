@@ -1,8 +1,8 @@
 /** Says whether one part of the cluster needs attention: its clocks, its elections or its lock. */
 
 import { worstOf } from '../../../../shared/checkers/standing.ts';
-import { findAlerts } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { findAlerts } from '../../../../shared/monitor/sentences/alerts.ts';
 import { summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
 import { describeAbsent } from '../../data/analysis/conditions.ts';
 import type { StatusLine } from '../../data/analysis/status-line.ts';

@@ -5,7 +5,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { splitByStanding } from '../../../../shared/checkers/standing.ts';
-import { findAlerts } from '../../../../shared/monitor/frames/leaders.ts';
+import { findAlerts } from '../../../../shared/monitor/sentences/alerts.ts';
 import { copyText } from '../../components/input/clipboard.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';

@@ -3,7 +3,7 @@
 import { type Problem, splitByStanding } from '../../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
-import { withoutOutdated } from '../../../../shared/monitor/frames/leaders.ts';
+import { withoutOutdated } from '../../../../shared/monitor/sentences/alerts.ts';
 import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
 import type { Tone } from '../../../../shared/monitor/sentences/events.ts';
 import { currentStatusSentence } from '../../components/panels/status-panel.tsx';

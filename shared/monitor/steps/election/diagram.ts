@@ -8,13 +8,13 @@ import type { NameOf } from '../../../core/text/names.ts';
 import { sameStepUs } from '../../../simulation/diagram/in-order.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../simulation/diagram/types.ts';
 import type { Election, ElectionStart, Period, RecordedMessage } from '../../journal/episodes.ts';
+import { arrivalOf } from '../../journal/messages.ts';
 import { isCutOff } from '../../journal/sides.ts';
 import { findAlgorithm, purposeOf } from '../../sentences/algorithms.ts';
 import type { Fact } from '../../sentences/facts.ts';
 import type { NodeStep } from '../../sentences/node-steps.ts';
 import { arrowOf, labelled } from '../arrows.ts';
 import { absenceBarOf, absenceMarksOf, periodBarOf, splitLanes } from '../periods.ts';
-import { arrivalOf } from '../pictures.ts';
 
 /** A shorter pause is not marked as a wait. */
 const minWaitUs = 20_000;

@@ -5,7 +5,8 @@ import { statusLineOf } from '../../../../services/web/data/analysis/status-line
 import { lockLineOf, verdictLineOf, violationLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 import { partStatusOf } from '../../../../services/web/views/part-view/part-status.ts';
 import { problemsOf, splitByStanding } from '../../../../shared/checkers/standing.ts';
-import { findAlerts, granteeOf, withoutOutdated } from '../../../../shared/monitor/frames/leaders.ts';
+import { granteeOf } from '../../../../shared/monitor/frames/leaders.ts';
+import { findAlerts, withoutOutdated } from '../../../../shared/monitor/sentences/alerts.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { areSynchronised, shownStatusOf } from '../../../../shared/runtime/sentences/sync-status.ts';
 import { createSimulatedConsole } from '../../../helpers/browser/simulated-console.ts';

@@ -8,7 +8,7 @@
 import { formatTerm } from '../../../../../shared/core/protocol.ts';
 import { type Duration, later, sum, type TrueTime } from '../../../../../shared/core/time.ts';
 import { recordHeal, recordLinkFault, recordNodeFault } from '../../../../../shared/monitor/commands/fault-records.ts';
-import { groupAt, linksOf, recordCommand, toGivenCommand } from '../../../../../shared/monitor/commands/given.ts';
+import { recordCommand } from '../../../../../shared/monitor/commands/given.ts';
 import { isProcessCommand, recordProcessFault } from '../../../../../shared/monitor/commands/process-commands.ts';
 import { noMemberUp, switchConflict } from '../../../../../shared/monitor/commands/refusals.ts';
 import { commandTimeoutMs, deliveryErrorsOf, processErrorsOf } from '../../../../../shared/monitor/commands/results.ts';
@@ -20,6 +20,7 @@ import {
 } from '../../../../../shared/monitor/commands/timeline-plans.ts';
 import type { FaultView, StateView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import type { GivenCommand } from '../../../../../shared/monitor/frames/records.ts';
+import { groupAt, linksOf, toGivenCommand } from '../../../../../shared/monitor/journal/given-command.ts';
 import type { Monitor } from '../../../../../shared/monitor/monitor.ts';
 import { withExpiries } from '../../../../../shared/runtime/faults/intervals.ts';
 import { isLinkFault, type LastingLinkFault } from '../../../../../shared/runtime/faults/types.ts';

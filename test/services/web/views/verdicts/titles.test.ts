@@ -6,7 +6,7 @@ import { invariantDescriptions } from '../../../../../services/web/text/invarian
 import { violationTitles } from '../../../../../services/web/text/violation-titles.ts';
 import { verdictLineOf, violationLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
 import { partStatusOf } from '../../../../../services/web/views/part-view/part-status.ts';
-import { withoutOutdated } from '../../../../../shared/monitor/frames/leaders.ts';
+import { withoutOutdated } from '../../../../../shared/monitor/sentences/alerts.ts';
 import { nodeView, stateView } from '../../../../helpers/unit/frames.ts';
 
 const [held, atRisk, undecided] = [{ verdict: 'holds' }, { verdict: 'at-risk' }, { verdict: 'inconclusive' }];
