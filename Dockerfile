@@ -8,13 +8,13 @@ ARG GRADER_IMAGE=${NODE_IMAGE}
 FROM ${NODE_IMAGE} AS tools
 WORKDIR /app
 COPY package.json package-lock.json ./
-COPY services/lab/*.cjs ./services/lab/
-COPY services/lab/install ./services/lab/install
+COPY services/installer ./services/installer
 # This step fails if a download is missing, so that Docker does not keep an incomplete layer.
-RUN npm_config_update_notifier=false node services/lab/install.cjs --build-only && rm -rf /root/.npm
+RUN npm_config_update_notifier=false node services/installer/install.cjs --build-only && rm -rf /root/.npm
 COPY tsconfig.json LICENSE ./
 COPY shared ./shared
 COPY services ./services
+COPY tools/build ./tools/build
 
 # A checkout may be readable by its owner alone (umask 077). So each stage that copies from it makes the files readable for the user `node`.
 FROM tools AS page
@@ -24,7 +24,7 @@ RUN node --run build:page && find dist ! -perm -044 -exec chmod a+rX {} +
 FROM tools AS programs
 RUN node --run build:programs
 COPY grafana ./grafana
-RUN node services/lab/build-prometheus-config.ts grafana/prometheus && chmod -R a+rX grafana
+RUN node tools/build/prometheus-config.ts grafana/prometheus && chmod -R a+rX grafana
 
 # `grade` builds this stage, and starts one container for each program. The checker is in root's folder, which no program can open.
 FROM ${GRADER_IMAGE} AS grader
@@ -37,13 +37,13 @@ RUN find / -xdev -type f -perm /6000 -exec chmod a-s {} + && chmod 700 /root
 # Node needs libatomic, which slim images lack.
 COPY --from=tools /usr/local/bin/node /usr/local/bin/node
 COPY --from=tools /usr/lib/*/libatomic.so.1.* /usr/local/lib/
-COPY services/lab/grade/container/py.sh /usr/local/bin/py
+COPY services/grader/grade/container/py.sh /usr/local/bin/py
 RUN ldconfig && chmod 755 /usr/local/bin/py
 WORKDIR /root/lockstep
 COPY package.json ./
 COPY --from=programs /app/dist ./dist
 ENV LANG=C.UTF-8
-ENTRYPOINT ["/usr/local/bin/node", "dist/program/services/lab/grade/container/main.js"]
+ENTRYPOINT ["/usr/local/bin/node", "dist/program/services/grader/grade/container/main.js"]
 
 FROM ${NODE_IMAGE} AS runtime
 # Debian packages for users' own programs, such as python3 (docs/deploy/own-program.md). The default image has none.

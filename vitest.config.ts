@@ -5,7 +5,7 @@
  * for byte) and sim (whole clusters in the simulator). slow has the files of unit and sim that take seconds.
  * integration runs real processes and sockets on loopback, swarm runs random clusters for a given time, and endurance
  * runs real processes for a long time. browser needs Chromium, engines needs Firefox and WebKit, e2e a Docker engine,
- * kubernetes a cluster, and windows needs Windows or Wine; `test/tools/run-suite.ts` checks for them first.
+ * kubernetes a cluster, and windows needs Windows or Wine; `tools/suites/run-suite.ts` checks for them first.
  *
  * A test that lacks CPU time gives unreliable results. So the pure suites share at most four workers, and suites that
  * start their own processes run afterwards, one file at a time.
@@ -60,7 +60,8 @@ const suites: readonly Suite[] = [
  * Some unit and endurance tests need Vite for the web UI's sources, but Node can load `shared/` (see `native`). In watch mode Vite
  * loads it too, to know which tests a change affects.
  */
-const layers = /(?<!\/test)\/shared\/(?:core|algorithms|runtime|checkers|simulation|monitor|teaching)\/.*\.ts$/;
+const layers =
+  /(?<!\/test)\/shared\/(?:core|algorithms|runtime|checkers|formats|diagrams|scenarios|histories|simulation|monitor|teaching)\/.*\.ts$/;
 const loadedByNode = process.argv.includes('run') ? [layers] : [];
 
 export default defineConfig({

@@ -53,7 +53,7 @@ jobs:
       - run: npx --no lockstep check bully python3 bully/bully.py
       - name: Two socket programs exchange their times
         shell: bash
-        run: npm run test:integration -- test/services/lab/sockets/exchange.integration.test.ts
+        run: npm run test:integration -- test/services/sockets/exchange.integration.test.ts
       # This clone has only the packages of a first start. The cluster ends with the job.
       - name: npm start serves the web UI
         shell: bash
@@ -79,7 +79,7 @@ jobs:
       - name: Open every dashboard in a browser
         env:
           CHROMIUM: /usr/bin/google-chrome
-        run: node test/tools/grafana.ts
+        run: node tools/docs/grafana.ts
       - name: Upload the screenshots
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2

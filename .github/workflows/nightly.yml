@@ -16,7 +16,7 @@ on:
 permissions:
   contents: read
 jobs:
-  # The parts, and what each needs, come from test/tools/long/parts.ts.
+  # The parts, and what each needs, come from tools/suites/long/parts.ts.
   list:
     runs-on: ubuntu-26.04
     timeout-minutes: 5
@@ -37,7 +37,7 @@ jobs:
         run: |
           read -ra names <<<"$PARTS"
           export SEED_DATE=${DATE:-$(date -u +%F)}
-          parts=$(node test/tools/long/run.ts --json "${names[@]}")
+          parts=$(node tools/suites/long/run.ts --json "${names[@]}")
           printf 'parts=%s\ndate=%s\n' "$parts" "$SEED_DATE" >>"$GITHUB_OUTPUT"
   part:
     needs: list

@@ -9,14 +9,14 @@ import { isAbsolute } from 'node:path';
 import { z } from 'zod';
 import type { ElectionConfig } from '../../shared/algorithms/elections/config.ts';
 import type { MutexConfig } from '../../shared/algorithms/locks/config.ts';
-import type { ClockAssumptions } from '../../shared/checkers/clock.ts';
+import type { ClockAssumptions } from '../../shared/checkers/clock/clock.ts';
 import type { FaultPlan } from '../../shared/checkers/faults.ts';
+import { type ClusterConfig, clusterConfigOf } from '../../shared/histories/file/run-record.ts';
 import { type Orchestrator, podOf } from '../../shared/monitor/frames/shell-commands.ts';
 import type { LastingLinkFault } from '../../shared/runtime/faults/types.ts';
 import { delaysOf } from '../../shared/runtime/tuning.ts';
-import { type ClusterConfig, clusterConfigOf } from '../../shared/simulation/formats/run-record.ts';
-import { nodeClockAssumptionsOf } from '../../shared/simulation/scenario/scenario.ts';
-import { formatTimelineLine } from '../../shared/simulation/scenario/text.ts';
+import { nodeClockAssumptionsOf } from '../../shared/scenarios/scenario.ts';
+import { formatTimelineLine } from '../../shared/scenarios/text.ts';
 import { type Cluster, parseCluster } from '../common/cluster.ts';
 import { electionConfig, validateElection } from '../common/config/elections.ts';
 import { validateQuorums } from '../common/config/mutexes.ts';
@@ -27,8 +27,8 @@ import { choice, variables as nodeVariables, settingOf } from '../common/config/
 import { readKey } from '../common/files.ts';
 import type { TrueTimeSource } from '../common/host-clock.ts';
 import { type LogFormat, sanitise } from '../common/log.ts';
-import { type Access, loopbackHosts } from './server/access.ts';
-import { readTokenFile } from './server/token-file.ts';
+import { type Access, loopbackHosts } from './access/access.ts';
+import { readTokenFile } from './access/token-file.ts';
 
 export interface Config {
   readonly cluster: Cluster;

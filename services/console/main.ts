@@ -22,6 +22,8 @@ import { Printer } from '../common/printer.ts';
 import { restoreSourcePositions } from '../common/stack-trace.ts';
 import { Ticker } from '../common/ticker.ts';
 import { WallAnchor } from '../common/wall-anchor.ts';
+import { routeWebSockets } from './access/sockets.ts';
+import { writeTokenFile } from './access/token-file.ts';
 import { startCollector } from './collector.ts';
 import { type Config, readConfig } from './config.ts';
 import { Agent } from './control/agent.ts';
@@ -39,8 +41,6 @@ import { createHealthPort } from './server/health.ts';
 import { createApp, createHttpPort } from './server/http.ts';
 import { serveLive } from './server/live.ts';
 import { consoleMetrics } from './server/metrics.ts';
-import { routeWebSockets } from './server/sockets.ts';
-import { writeTokenFile } from './server/token-file.ts';
 import { startReport } from './start-report.ts';
 
 /** The console's ticks come this long after those of the nodes, when the nodes' reports have arrived. */

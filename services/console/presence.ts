@@ -2,7 +2,7 @@
  * Works out from the attempts to connect whether a node's container runs. No container can ask the engine. But under
  * Docker Compose, a name leads to a container only while that container runs and is on the network.
  */
-import type { NodeRecord } from '../../shared/monitor/node-record.ts';
+import type { NodeRecord } from '../../shared/monitor/nodes/node-record.ts';
 
 /** A container that is ending still answers for a moment. */
 const endsWithinUs = 2_000_000;

@@ -6,9 +6,9 @@
 
 import { describeDuration } from '../../shared/core/text/duration.ts';
 import type { Duration } from '../../shared/core/time.ts';
+import { absentNodesOf } from '../../shared/monitor/facts/waits.ts';
 import type { ElectionView, SetupView, StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { leadershipOf, nodeTransitionsBetween } from '../../shared/monitor/frames/transitions.ts';
-import { absentNodesOf } from '../../shared/monitor/frames/waits.ts';
 import { titleOf } from '../../shared/monitor/sentences/algorithms.ts';
 import { describeCircumstances } from '../../shared/monitor/sentences/caveats.ts';
 import { partNames } from '../../shared/monitor/sentences/changes.ts';

@@ -3,7 +3,7 @@
  * access to Docker, publishes no port, and has none of the user's files.
  */
 import type { Command } from 'commander';
-import { usageFailure } from './failure.ts';
+import { usageFailure } from '../common/cli/failure.ts';
 
 /** Only that service sets this variable. */
 export const isInContainer = (env: NodeJS.ProcessEnv): boolean => Boolean(env.LOCKSTEP_CONSOLE);

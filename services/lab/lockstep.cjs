@@ -6,7 +6,7 @@
 'use strict';
 var fs = require('fs');
 var path = require('path');
-var requirements = require('./requirements.cjs');
+var requirements = require('../installer/requirements.cjs');
 
 var cannotStart = 78;
 

@@ -8,13 +8,13 @@
 import { Command, CommanderError } from 'commander';
 import { matchName } from '../../shared/core/text/names.ts';
 import { tokenise } from '../../shared/runtime/faults/tokeniser.ts';
-import { commandNames } from '../../shared/simulation/scenario/command-names.ts';
+import { commandNames } from '../../shared/scenarios/command-names.ts';
+import { exitCodes, Failure, isSystemError, lackOf, reasonOf } from '../common/cli/failure.ts';
+import { adaptCommands, adviseInContainer } from '../common/cli/invocation.ts';
 import { version } from '../common/package.ts';
 import { registerCommands } from './commands/index.ts';
-import { exitCodes, Failure, isSystemError, lackOf, reasonOf } from './failure.ts';
-import { formatMainHelp, helpTopics, subcommandTerm } from './help.ts';
+import { formatMainHelp, helpTopics, subcommandTerm } from './help/help.ts';
 import { adaptToContainer, isInContainer } from './in-container.ts';
-import { adaptCommands, adviseInContainer } from './invocation.ts';
 import { detectConsumedOptions } from './npm.ts';
 import { restoreSeparator } from './separator.ts';
 
@@ -24,10 +24,13 @@ export interface OutputWriters {
   readonly err: (text: string) => void;
 }
 
+/** Adds commands to the program. */
+type Register = (program: Command) => Promise<void> | void;
+
 /** Returns the Commander program with the commands that `register` adds. */
 export async function createProgram(
   { out, err }: OutputWriters,
-  register: (program: Command) => Promise<void>,
+  register: Register,
   env: NodeJS.ProcessEnv = process.env,
 ): Promise<Command> {
   const program = new Command('lockstep')
@@ -41,7 +44,7 @@ export async function createProgram(
   if (isInContainer(env)) adaptToContainer(program);
   await register(program);
   acceptAnyCase(program);
-  // For commands such as `kill`, the parser in shared/simulation/scenario/command-parser.ts checks the arguments, so Commander
+  // For commands such as `kill`, the parser in shared/scenarios/command-parser.ts checks the arguments, so Commander
   // must accept extra ones.
   for (const command of program.commands) if (commandNames.includes(command.name())) command.allowExcessArguments();
   return program;
@@ -65,8 +68,9 @@ export async function runLab(
   argv: readonly string[],
   { out, err }: OutputWriters,
   env: NodeJS.ProcessEnv = process.env,
+  register: Register = (program) => registerCommands(program, argv),
 ): Promise<number | undefined> {
-  const program = await createProgram({ out, err }, (root) => registerCommands(root, argv), env);
+  const program = await createProgram({ out, err }, register, env);
   try {
     const npmError = detectConsumedOptions(argv, env);
     if (npmError !== undefined) throw new Failure(npmError, exitCodes.usage);
@@ -95,6 +99,22 @@ export async function runLab(
     else err(`${message}\n`);
     return failure.exitCode;
   }
+}
+
+/** Runs one command line as the whole work of this process, and sets the exit code. */
+export async function runAsProcess(argv: readonly string[], register?: Register): Promise<void> {
+  // The reader of the output may close the pipe early: `lockstep up | head` is not an error.
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code === 'EPIPE') process.exit();
+    process.stderr.write(`the output cannot be written: ${reasonOf(error)}\n`);
+    process.exit(exitCodes.failed);
+  });
+  const writers: OutputWriters = {
+    out: (text) => void process.stdout.write(text),
+    err: (text) => void process.stderr.write(text),
+  };
+  const code = await runLab(argv, writers, process.env, register);
+  if (code !== undefined) process.exitCode = code;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Reads the list in a student's saved work, for the web UI and for `grade`. docs/reference/formats.md describes it. */
 import { type Fields, isObject, parseJson } from '../../shared/core/json.ts';
-import { savedWorkFormat, savedWorkNames, versionError } from '../../shared/simulation/formats/version.ts';
+import { savedWorkFormat, savedWorkNames, versionError } from '../../shared/formats/version.ts';
 import { programNameOf } from './languages.ts';
 import { isFromFolder, parseProgramKey } from './program-key.ts';
 

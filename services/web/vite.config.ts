@@ -6,7 +6,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
-import { scenarioTopics } from '../../shared/simulation/scenario/catalog/index.ts';
+import { scenarioTopics } from '../../shared/scenarios/catalog/index.ts';
 import { calculations, exercises } from '../../shared/teaching/exercises/index.ts';
 import { collectPackages, licences } from './vite-plugins/licences.ts';
 import { manual } from './vite-plugins/manual/manual.ts';

@@ -9,7 +9,7 @@ import type { HistoryEvent } from '../runtime/history.ts';
 import { Cluster } from './cluster.ts';
 import { type FaultPlan, Faults } from './faults.ts';
 import { callAll, type EventKind, type Handler, type Route, RouteCache, routeTo } from './invariant-checker.ts';
-import type { Observer } from './observer.ts';
+import type { Observer } from './observer/observer.ts';
 
 interface Subscriber {
   readonly observer: Observer;

@@ -9,7 +9,7 @@ import type { EventOf, HistoryEvent } from '../runtime/history.ts';
 import { forever } from './broken-assumptions.ts';
 import type { Cluster } from './cluster.ts';
 import { isDeferrable } from './deferrable.ts';
-import type { Observer } from './observer.ts';
+import type { Observer } from './observer/observer.ts';
 
 /** A node holds a deferrable event back for less than this. */
 const maxDeferralUs = 200_000;

@@ -7,7 +7,7 @@ import { isSameChoice } from '../runtime/node/setup.ts';
 import type { Violation } from './findings.ts';
 import type { InvariantChecker } from './invariant-checker.ts';
 import { minSwitchTime, switchHeartbeats } from './limits.ts';
-import type { Observer } from './observer.ts';
+import type { Observer } from './observer/observer.ts';
 
 const spreadsSwitch = (kind: string): boolean => kind === 'node.switch' || kind === 'heartbeat.beat';
 

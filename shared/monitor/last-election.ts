@@ -8,7 +8,7 @@ import type { FinishedElection } from '../checkers/election/tracker.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import { formatTerm, type NodeId } from '../core/protocol.ts';
 import type { ElectionView, LimitsView } from './frames/live-frames.ts';
-import type { NodeRecord } from './node-record.ts';
+import type { NodeRecord } from './nodes/node-record.ts';
 
 export function toElectionView(
   election: FinishedElection,

@@ -1,6 +1,6 @@
 /**
  * Checks the running cluster with the same checkers that check recorded runs. They get the events of all nodes in order
- * of true time (`shared/monitor/event-merger.ts`).
+ * of true time (`shared/monitor/nodes/event-merger.ts`).
  *
  * The console cannot always observe the cluster exactly: events may be lost, hosts may have separate clocks, and the
  * console itself may stall. Each such problem is reported to the checkers as a broken assumption.
@@ -8,8 +8,8 @@
  * A snapshot is the state of the whole cluster at one instant.
  */
 
-import type { ClockChecker } from '../checkers/clock.ts';
-import type { Observer } from '../checkers/observer.ts';
+import type { ClockChecker } from '../checkers/clock/clock.ts';
+import type { Observer } from '../checkers/observer/observer.ts';
 import { type CheckedCluster, RunChecker } from '../checkers/run-checker.ts';
 import { ShownViolations } from '../checkers/standing.ts';
 import type { Verdict } from '../checkers/verdict.ts';
@@ -19,10 +19,10 @@ import type { NodeId } from '../core/protocol.ts';
 import { describeDuration } from '../core/text/duration.ts';
 import { type Duration, later, type TrueTime } from '../core/time.ts';
 import type { HistoryEvent } from '../runtime/history.ts';
-import { EventMerger } from './event-merger.ts';
-import type { NodeRecord } from './node-record.ts';
+import { EventMerger } from './nodes/event-merger.ts';
+import type { NodeRecord } from './nodes/node-record.ts';
+import type { HelloFrame } from './nodes/types.ts';
 import { trueTimeScopeOf } from './snapshot.ts';
-import type { HelloFrame } from './types.ts';
 
 const forever = Number.POSITIVE_INFINITY as TrueTime;
 /** After a stall, the console waits this long for the nodes that disconnected in the meantime. */

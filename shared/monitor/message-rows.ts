@@ -10,9 +10,9 @@
 
 import { fullNameOf } from '../core/message-names.ts';
 import { isMessageEvent } from '../runtime/history.ts';
+import type { RecordedMessage } from './facts/episodes.ts';
+import { messageColumns, messageRowOutcomes } from './facts/message-outcomes.ts';
 import type { ConsoleEvent, MessagesFrame } from './frames/live-frames.ts';
-import { messageColumns, messageRowOutcomes } from './frames/message-outcomes.ts';
-import type { RecordedMessage } from './journal/episodes.ts';
 
 interface ReportedMessage extends RecordedMessage {
   readonly id: number;

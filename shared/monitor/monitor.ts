@@ -9,32 +9,33 @@
 
 import type { ElectionConfig } from '../algorithms/elections/config.ts';
 import type { MutexAlgorithm, MutexConfig } from '../algorithms/locks/config.ts';
-import type { ClockAssumptions } from '../checkers/clock.ts';
+import type { ClockAssumptions } from '../checkers/clock/clock.ts';
 import type { FaultPlan } from '../checkers/faults.ts';
-import type { MutexCheckerConfig } from '../checkers/mutex.ts';
+import type { MutexCheckerConfig } from '../checkers/mutex/mutex.ts';
 import { mergeVerdicts, type Verdict, type VerdictKind } from '../checkers/verdict.ts';
 import { isSilent, notedState } from '../core/node-state.ts';
 import type { Incarnation, NodeId } from '../core/protocol.ts';
 import type { TrueTime } from '../core/time.ts';
+import type { RunInfo } from '../histories/file/run-record.ts';
 import type { ConfiguredClocks } from '../runtime/clock-limits.ts';
 import type { PlannedEntry } from '../runtime/faults/intervals.ts';
 import { isLinkCommandName } from '../runtime/faults/types.ts';
 import type { HistoryEvent, Note } from '../runtime/history.ts';
 import type { RunningAlgorithms } from '../runtime/metrics/kinds.ts';
 import { heartbeatTimeoutOf, mutexConfigOf, nodeConfig } from '../runtime/tuning.ts';
-import type { RunInfo } from '../simulation/formats/run-record.ts';
 import { ActiveFaults } from './active-faults.ts';
-import { EventQueue } from './event-queue.ts';
+import type { Journal } from './facts/journal.ts';
+import type { Waits } from './facts/waits.ts';
 import { isNth } from './frames/fault-view.ts';
 import type { ConsoleEvent, Overdue, RuntimeName, SetupView, StateView } from './frames/live-frames.ts';
-import type { Waits } from './frames/waits.ts';
 import { HistoryRing, type HistoryStore } from './history-ring.ts';
-import type { Journal } from './journal/journal.ts';
 import { JournalWriter } from './journal/writer.ts';
 import { toElectionView } from './last-election.ts';
 import { LiveChecker } from './live-checker.ts';
 import { findWaits } from './lock/find-waits.ts';
 import { MessageRows } from './message-rows.ts';
+import { NodeStates } from './node-states.ts';
+import { EventQueue } from './nodes/event-queue.ts';
 import {
   createNodeRecord,
   type NodeRecord,
@@ -42,8 +43,8 @@ import {
   recordEvent,
   recordHello,
   recordWatermark,
-} from './node-record.ts';
-import { NodeStates } from './node-states.ts';
+} from './nodes/node-record.ts';
+import type { NodeFrame } from './nodes/types.ts';
 import { Backlog } from './past/backlog.ts';
 import { RecentCurves } from './recent-curves.ts';
 import { type KeptRuns, RunKeeper } from './resume/run-keeper.ts';
@@ -51,7 +52,6 @@ import type { StoredRun } from './resume/stored-run.ts';
 import { nextSnapshotTime, type Snapshot, takeSnapshot, withSection } from './snapshot.ts';
 import { Suspicions } from './suspicions.ts';
 import { SwitchLog } from './switch-log.ts';
-import type { NodeFrame } from './types.ts';
 
 export type MonitoredNode = Pick<NodeRecord, 'id' | 'name' | 'role'>;
 

@@ -4,7 +4,7 @@ import type { TrueTime } from '../core/time.ts';
 import type { Note } from '../runtime/history.ts';
 import { maxStartupWait } from '../runtime/node/node.ts';
 import type { ActiveFaults } from './active-faults.ts';
-import { isUp, type NodeRecord } from './node-record.ts';
+import { isUp, type NodeRecord } from './nodes/node-record.ts';
 
 /** A pause shows within this time. */
 const silentWithinUs = 3_000_000;

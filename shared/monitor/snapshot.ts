@@ -17,6 +17,7 @@ import { type ConfiguredClocks, clockLimitsOf } from '../runtime/clock-limits.ts
 import { clockAt, slewAt } from '../runtime/oracle.ts';
 import { shownStatusOf } from '../runtime/sentences/sync-status.ts';
 import { wireVersion } from '../runtime/wire/version.ts';
+import type { Waits } from './facts/waits.ts';
 import { newestLeaderOf } from './frames/leaders.ts';
 import type {
   BuildView,
@@ -27,10 +28,9 @@ import type {
   SetupView,
   StateView,
 } from './frames/live-frames.ts';
-import type { Waits } from './frames/waits.ts';
 import type { MemberFacts } from './lock/facts.ts';
-import { clockSegmentAt, isUp, type NodeRecord, sumMessageCounts } from './node-record.ts';
-import { isComputerBusy } from './stalls.ts';
+import { clockSegmentAt, isUp, type NodeRecord, sumMessageCounts } from './nodes/node-record.ts';
+import { isComputerBusy } from './nodes/stalls.ts';
 
 /** Groups the nodes by host, with each host's error bound on true time. */
 function hostsOf(nodes: readonly NodeRecord[]): readonly HostView[] {

@@ -4,8 +4,8 @@
  */
 
 import type { TrueTime } from '../core/time.ts';
+import { addSwitch, type Switch } from '../histories/file/run-record.ts';
 import { isLockRestart } from '../runtime/node/setup.ts';
-import { addSwitch, type Switch } from '../simulation/formats/run-record.ts';
 
 /** Limits the console's memory use if a script switches algorithms very often. The oldest switches are dropped. */
 const maxSwitches = 1_000;

@@ -1,8 +1,8 @@
 /** Selects the parts of the monitor's state and history that are sent to the web UI. */
 
 import { isMessageEvent } from '../runtime/history.ts';
+import { toRecord } from './facts/records.ts';
 import type { ConsoleEvent, StateView, TickView, TotalsView } from './frames/live-frames.ts';
-import { toRecord } from './frames/records.ts';
 
 /**
  * Splits a state into the part that is sent with every tick (a regular update of the web UI) and the part that is sent

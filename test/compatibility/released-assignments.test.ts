@@ -9,13 +9,13 @@ import { signal } from '@preact/signals';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { loadAssignment } from '../../services/lab/check/assignment.ts';
+import { loadAssignment } from '../../services/grader/check/assignment.ts';
+import { type Opened, type OpenResult, openFolder } from '../../services/web/coursework/assignment/opened.ts';
+import { decodeAssignment } from '../../services/web/coursework/assignment/url.ts';
+import { createDrafts } from '../../services/web/coursework/programs/drafts.ts';
+import { openPackaged } from '../../services/web/coursework/programs/starter-files.ts';
 import { parseUrlState } from '../../services/web/data/state/url-state.ts';
-import { type Opened, type OpenResult, openFolder } from '../../services/web/views/editor/assignment/opened.ts';
-import { decodeAssignment } from '../../services/web/views/editor/assignment/url.ts';
-import { createChoice } from '../../services/web/views/editor/assignment-choice.ts';
-import { createDrafts } from '../../services/web/views/editor/work/drafts.ts';
-import { openPackaged } from '../../services/web/views/editor/work/starter-files.ts';
+import { createChoice } from '../../services/web/views/code/assignment-choice.ts';
 import {
   copyReleasedFolder,
   readReleased,

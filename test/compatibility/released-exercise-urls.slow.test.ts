@@ -1,7 +1,7 @@
 /** The URL of an exercise that a release wrote opens the same question, and gives the same answer. */
 import { expect, it } from 'vitest';
+import { answerQuestion } from '../../services/web/coursework/answers/answer.ts';
 import { parseUrlState } from '../../services/web/data/state/url-state.ts';
-import { answerQuestion } from '../../services/web/views/exercises/answer.ts';
 import { sheetTasks } from '../../shared/teaching/exercises/examples.ts';
 import { parseExerciseUrl } from '../../shared/teaching/exercises/url.ts';
 import { readReleasedLines, releasedFiles } from '../helpers/released-files.ts';

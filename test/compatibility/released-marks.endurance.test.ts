@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { zipWork } from '../../services/web/views/exercises/stored-work.ts';
+import { zipWork } from '../../services/web/coursework/saved-work/stored-work.ts';
 import {
   copyReleasedFolder,
   readReleased,

@@ -14,7 +14,7 @@ import { decodeSharedRun, readSavedRun } from '../../services/web/data/simulatio
 import { withParsedFile } from '../../services/web/data/simulation/scenario-file.ts';
 import { SimulatedCluster } from '../../services/web/data/simulation/worker/cluster.ts';
 import { parseUrlState } from '../../services/web/data/state/url-state.ts';
-import { scenarios } from '../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios } from '../../shared/scenarios/catalog/index.ts';
 import { digestOf } from '../../shared/simulation/simulator/digest.ts';
 import { readReleased, readReleasedLines, releasedFiles, releasedPath } from '../helpers/released-files.ts';
 import { parseHistory } from '../helpers/released-history.ts';

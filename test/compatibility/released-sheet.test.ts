@@ -1,9 +1,9 @@
 /** What a release stored and saved of a student's work on the lab sheet opens. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { createRemembered, withoutEmptyFields } from '../../services/web/coursework/saved-work/remembered.ts';
+import { readWorkZip } from '../../services/web/coursework/saved-work/zip-reader.ts';
 import { notesOf } from '../../services/web/data/storage/notes.ts';
-import { createRemembered, withoutEmptyFields } from '../../services/web/views/exercises/saved-work/remembered.ts';
-import { readWorkZip } from '../../services/web/views/exercises/saved-work/zip-reader.ts';
 import {
   readReleased,
   readReleasedJson,

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { formats } from '../../tools/release/formats.ts';
+import { storeSamples, writeMissingSample } from '../../tools/release/samples.ts';
 import { hashFiles, readReleased, releasedHashes, sha256 } from '../helpers/released-files.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
-import { formats } from '../tools/release/formats.ts';
-import { storeSamples, writeMissingSample } from '../tools/release/samples.ts';
 
 it.each(formats)('the $name that this build writes has a sample', async (format) => {
   const missing = await writeMissingSample(format, temporaryFolder());

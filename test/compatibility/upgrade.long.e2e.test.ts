@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { variables } from '../../services/common/config/variables.ts';
 import { fetchHistory, fetchUncheckedState, sendCommand } from '../../services/lab/client/console-client.ts';
-import { choosePorts } from '../../services/lab/launcher/ports.ts';
+import { choosePorts } from '../../services/launcher/ports.ts';
 import { compareTokens, type Register, type Term } from '../../shared/core/protocol.ts';
 import type { StateView } from '../../shared/monitor/frames/live-frames.ts';
 import { eventually } from '../helpers/e2e/cluster.ts';

@@ -15,7 +15,7 @@ import {
   withAbsolutePaths,
   withImage,
 } from '../../services/lab/compose/compose-file.ts';
-import { clusterOf } from '../../services/lab/launcher/cluster.ts';
+import { clusterOf } from '../../services/launcher/cluster.ts';
 import { byDefault, type Compose, deviations, type Service } from '../helpers/unit/posture.ts';
 
 const text = readFileSync(new URL('../../docker-compose.yml', import.meta.url), 'utf8');

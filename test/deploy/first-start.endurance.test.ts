@@ -5,9 +5,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } fro
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { readProject } from '../../services/lab/install/inspect.cjs';
-import { describeSystem, listNativeTools, nameOf } from '../../services/lab/install/native-packages.cjs';
-import { selectBuildPackages } from '../../services/lab/install/select-packages.cjs';
+import { readProject } from '../../services/installer/inspect.cjs';
+import { describeSystem, listNativeTools, nameOf } from '../../services/installer/native-packages.cjs';
+import { selectBuildPackages } from '../../services/installer/select-packages.cjs';
 import { checkout, cloneOn, scratch, supportedNode } from '../helpers/endurance/clone.ts';
 import { startWeakRegistry } from '../helpers/endurance/weak-registry.ts';
 

@@ -2,7 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { defaultBase, prepareImage } from '../../services/lab/grade/container/image.ts';
+import { defaultBase, prepareImage } from '../../services/grader/grade/container/image.ts';
 import { pagePython } from '../../services/starter/languages.ts';
 
 const timeout = 900_000;

@@ -14,7 +14,7 @@ vi.setConfig({ testTimeout: 900_000 });
 
 async function packTarball(): Promise<string> {
   const { cwd, run } = await cloneOn(supportedNode);
-  await run('node', 'services/lab/install.cjs', '--build-only');
+  await run('node', 'services/installer/install.cjs', '--build-only');
   await run('npm', 'pack');
   const name = readdirSync(cwd).find((file) => file.endsWith('.tgz'));
   return join(cwd, name);

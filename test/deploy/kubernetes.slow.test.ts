@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { parseCluster } from '../../services/common/cluster.ts';
-import { clusterOf } from '../../services/lab/launcher/cluster.ts';
+import { clusterOf } from '../../services/launcher/cluster.ts';
 import { podControlScript } from '../../shared/monitor/frames/shell-commands.ts';
 import { maxFaultDuration } from '../../shared/runtime/faults/types.ts';
 

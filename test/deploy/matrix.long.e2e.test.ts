@@ -7,6 +7,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fetchHistory, fetchNewestSeq, sendCommand } from '../../services/lab/client/console-client.ts';
 import type { HistoryEvent } from '../../shared/runtime/history.ts';
+import { shareOfDay } from '../../tools/suites/long/date.ts';
 import {
   type Cluster,
   clockNodes,
@@ -20,7 +21,6 @@ import {
   type Watch,
   whileDisconnected,
 } from '../helpers/e2e/cluster.ts';
-import { shareOfDay } from '../tools/long/date.ts';
 
 const SECOND = 1_000;
 const TOKEN = randomUUID();

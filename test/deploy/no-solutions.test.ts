@@ -17,7 +17,7 @@ const expand = (path: string): readonly string[] => (statSync(path).isDirectory(
 
 /** What the package's build copies, beside what it compiles from the same folders. npm adds the README. */
 const inPackage = [
-  ...(/const dockerFiles = \[(.*?)\n\];/s.exec(read('services/lab/build-package.ts'))?.[1] ?? '').matchAll(/'(.+?)'/g),
+  ...(/const dockerFiles = \[(.*?)\n\];/s.exec(read('tools/build/package.ts'))?.[1] ?? '').matchAll(/'(.+?)'/g),
 ].map(([, path]) => path);
 const [ignored, ...inContext] = read('.dockerignore').match(/^\*$|(?<=^!).+/gm);
 const shipped = [...new Set(['README.md', ...inPackage, ...inContext])]
@@ -26,9 +26,7 @@ const shipped = [...new Set(['README.md', ...inPackage, ...inContext])]
 
 /** The libraries, and Lockstep's own scripts that are not TypeScript. */
 const isLockstep = (path: string): boolean =>
-  /\.(?:ts|d\.cts|sh|cjs)$|\/(?:lockstep|python-host|build-package)\.[\w.]+$|^services\/lab\/sockets\/python\//.test(
-    path,
-  );
+  /\.(?:ts|d\.cts|sh|cjs)$|\/(?:lockstep|python-host)\.[\w.]+$|^services\/sockets\/python\//.test(path);
 
 /**
  * A program passes no stage unless it names a leader, enters, adjusts a clock or reports a timestamp. A skeleton
@@ -54,7 +52,7 @@ it('recognises every solution of the repository', () => {
 it('builds the package and the image without test/, and without docs/ as it is', () => {
   expect(JSON.parse(read('package.json')).files).toEqual([
     'services/lab/lockstep.cjs',
-    'services/lab/requirements.cjs',
+    'services/installer/requirements.cjs',
     ...['page', 'program', 'docker'].map((folder) => `dist/${folder}`),
   ]);
   expect([ignored, inPackage]).toEqual(['*', expect.arrayContaining(['services', 'shared'])]);
@@ -82,7 +80,7 @@ it('ships no solution, and no other program than the one that sends nothing', ()
 it('has a program only in chapter 5, in the rendered manual and in the copy for the package', async () => {
   const hasProgram = (text) => /class \w+\(Node\)|extends Node\b|#include/.test(text);
   const folder = temporaryFolder();
-  execFileSync(process.execPath, ['services/lab/build-docs.ts', `${folder}/docs`]);
+  execFileSync(process.execPath, ['tools/build/docs.ts', `${folder}/docs`]);
   const pagesIn = (root) => filesUnder(root, 'docs').filter((path) => hasProgram(read(`${root}/${path}`)));
   expect(pagesIn('.')).toContain('docs/reference/program-protocol.md');
   expect(pagesIn(folder)).toEqual(['docs/5-write-your-own.md']);

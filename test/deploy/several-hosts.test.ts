@@ -7,7 +7,7 @@ import { parse } from 'yaml';
 import { parseCluster } from '../../services/common/cluster.ts';
 import { generateComposeFile } from '../../services/lab/compose/compose-file.ts';
 import { generateStackFile } from '../../services/lab/compose/stack-file.ts';
-import { clusterOf } from '../../services/lab/launcher/cluster.ts';
+import { clusterOf } from '../../services/launcher/cluster.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');

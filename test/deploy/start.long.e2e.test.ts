@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { shareOfDay } from '../../tools/suites/long/date.ts';
 import { cluster, eventually, json } from '../helpers/e2e/cluster.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
-import { shareOfDay } from '../tools/long/date.ts';
 
 const members = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const services = [...members, 'mobile', 'laptop', 'ledger', 'console', 'prometheus', 'grafana', 'key'];

@@ -10,10 +10,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { formatCommand } from '../../services/common/program/command.ts';
+import { shareOfDay } from '../../tools/suites/long/date.ts';
 import { applyMethods, chapters, followChapter, type Reader } from '../helpers/docs/chapters.ts';
 import { canIsolate, isolated } from '../helpers/integration/lab/sockets.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
-import { shareOfDay } from '../tools/long/date.ts';
 
 const withoutNumbers = (text: string): string => text.replaceAll(/[-+]?\d[\d.]*/g, '0').replaceAll(/ +/g, ' ');
 

@@ -18,6 +18,6 @@ it('summaries.json matches the definitions of the commands', async () => {
   ]);
   const current = { commands: Object.fromEntries(commands), options: [...new Set(optionsOf(program))] };
   await expect(`${JSON.stringify(current, null, 2)}\n`, 'Run: npm run generate').toMatchFileSnapshot(
-    resolve('services/lab/commands/summaries.json'),
+    resolve('services/lab/help/summaries.json'),
   );
 });

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { faultNotes, helpTopics } from '../../services/lab/help.ts';
+import { faultNotes, helpTopics } from '../../services/lab/help/help.ts';
 import { clockAlgorithms } from '../../shared/algorithms/clocks/index.ts';
 import { electionNames } from '../../shared/algorithms/elections/index.ts';
 import { lockNames } from '../../shared/algorithms/locks/index.ts';

@@ -9,8 +9,8 @@ import { parse } from 'yaml';
 import { files } from '../../grafana/build/files.ts';
 import { sideBySide } from '../../grafana/build/layout.ts';
 import { timeSeries } from '../../grafana/build/panels.ts';
-import { withTargetsFromFile } from '../../services/lab/build-prometheus-config.ts';
 import { type MetricName, metrics } from '../../shared/runtime/metrics/metrics.ts';
+import { withTargetsFromFile } from '../../tools/build/prometheus-config.ts';
 import { dashboards, panels, panelsOf } from '../helpers/grafana/dashboards.ts';
 import { alerts, findErrors, metricsIn } from '../helpers/grafana/expressions.ts';
 

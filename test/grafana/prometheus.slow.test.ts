@@ -73,7 +73,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
 
   test.each(['prometheus.yml', 'from-file.yml'])('accepts %s, as the image has it', (file) => {
     cpSync(folder, scratch, { recursive: true });
-    execFileSync(process.execPath, ['services/lab/build-prometheus-config.ts', scratch]);
+    execFileSync(process.execPath, ['tools/build/prometheus-config.ts', scratch]);
     expect(promtool('check', 'config', join(scratch, file))).toBe('ok');
   });
   test.each(['recording.yml', 'alerts.yml'])('accepts %s', (file) =>

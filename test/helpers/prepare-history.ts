@@ -1,6 +1,7 @@
 /** Prepares the events that a console has collected for the checkers. */
+
+import { addStops } from '../../shared/histories/replay/inferred-events.ts';
 import { type HistoryEvent, isNote } from '../../shared/runtime/history.ts';
-import { addStops } from '../../shared/simulation/replay/inferred-events.ts';
 
 /**
  * Returns the events ordered by true time, without those that the console itself added ("notes"). `killed` are the

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { Recording } from '../../services/web/data/simulation/worker/recording.ts';
-import { readHistory } from '../../shared/simulation/formats/history-reader.ts';
+import { readHistory } from '../../shared/histories/file/history-reader.ts';
 import { lockstep, temporaryFolder } from './run-command.ts';
 import { isFailureBeyondGaps } from './verdicts.ts';
 

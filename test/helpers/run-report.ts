@@ -2,9 +2,10 @@
  * The report of a run whose whole history is in memory. `lockstep run` prints the same lines while it streams the
  * history.
  */
+
+import { formatTranscript } from '../../shared/formats/transcript.ts';
+import { type CheckResult, finalClocks, namesOf, type Run } from '../../shared/scenarios/scenario.ts';
 import { type ReportOptions, reportLines } from '../../shared/simulation/report/report.ts';
-import { formatTranscript } from '../../shared/simulation/report/transcript.ts';
-import { type CheckResult, finalClocks, namesOf, type Run } from '../../shared/simulation/scenario/scenario.ts';
 
 export function formatRunReport(
   run: Run,

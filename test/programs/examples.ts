@@ -1,6 +1,6 @@
 /** The solutions of the example assignments, and three typical bugs of each. They run in this process. */
 import { readFileSync } from 'node:fs';
-import { launchJavaScript } from '../../services/web/views/editor/worker/javascript.ts';
+import { launchJavaScript } from '../../services/web/coursework/program-runner/javascript.ts';
 import type { Launch } from '../../shared/runtime/program/process.ts';
 import type { exampleNames } from '../../shared/teaching/assignments/types.ts';
 

@@ -1,6 +1,6 @@
 /** Programs for the special cases of the stages: wrong ones that a case must find, and unusual ones that it must not. */
 
-import { loadAssignment } from '../../services/lab/check/assignment.ts';
+import { loadAssignment } from '../../services/grader/check/assignment.ts';
 import { trialsOf } from '../../shared/teaching/assignments/stage-trials.ts';
 import { findSpecialCase } from '../../shared/teaching/assignments/stages/special-cases.ts';
 import type { Trial } from '../../shared/teaching/assignments/types.ts';

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
-import { privateFolder } from '../../services/lab/client/run-file.ts';
+import { privateFolder } from '../../services/launcher/run-file.ts';
 import { waitForExit } from '../helpers/integration/lab/command-line.ts';
 
 const prototype = fileURLToPath(new URL('prototype', import.meta.url));

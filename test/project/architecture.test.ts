@@ -29,8 +29,10 @@ const recognisesLock = new RegExp(`(?:[=!]==|case) '(?:${lockNames.join('|')}|RE
 describe('the source', () => {
   it('imports only what its layer allows', () => expect(forbiddenImports(architecture, programs)).toEqual([]));
   it('has no import cycle between files', () => expect(importCycles(programs)).toEqual([]));
-  it('has no import cycle between the folders of the web UI', () =>
-    expect(folderCycles(under('services/web/'))).toEqual([]));
+  it('imports in one direction inside each program, the tools and the upper layers of the library', () => {
+    const layers = ['formats', 'diagrams', 'scenarios', 'histories', 'simulation', 'monitor'];
+    expect(folderCycles(under('services/', 'tools/', ...layers.map((name) => `shared/${name}/`)))).toEqual([]);
+  });
   it('keeps the library pure, true time out of the algorithms, and the storage and the user’s files in one module each', () =>
     expect(bannedUses(bans, programs)).toEqual([]));
   it('reads none of its own sentences or source, and needs each exception to that rule', () =>
@@ -94,9 +96,11 @@ describe('the architecture checks', () => {
     ['shared/runtime/driver', 'shared/algorithms/elections/bully/bully.ts'],
     ['shared/runtime/node', 'shared/runtime/history.ts'],
     ['shared/runtime', 'shared/checkers/verdict.ts'],
-    ['shared/checkers', 'shared/simulation/replay/replay.ts'],
+    ['shared/checkers', 'shared/histories/replay/replay.ts'],
     ['shared/simulation', 'shared/teaching/exercises/ntp.ts'],
     ['shared/simulation', 'shared/monitor/monitor.ts'],
+    ['shared/monitor', 'shared/simulation/simulator/simulator.ts'],
+    ['shared/formats', 'shared/scenarios/scenario.ts'],
     ['shared/monitor', 'services/console/collector.ts'],
     ['shared/simulation', 'node:fs'],
     ['shared/runtime', 'ws'],
@@ -105,8 +109,13 @@ describe('the architecture checks', () => {
     ['services/node', 'services/console/collector.ts'],
     ['services/console', 'services/node/node.ts'],
     ['services/lab', 'services/node/node.ts'],
-    ['services/web/views', 'node:os'],
-    ['services/web/views', 'services/console/collector.ts'],
+    ['services/lab', 'tools/bench/clock.ts'],
+    ['services/grader', 'services/lab/program.ts'],
+    ['services/launcher', 'services/lab/client/find.ts'],
+    ['services/node', 'services/common/cli/failure.ts'],
+    ['services/web/views/lock', 'node:os'],
+    ['services/web/views/lock', 'services/console/collector.ts'],
+    ['services/web/views/lock', 'services/web/views/overview/overview.tsx'],
     ['services/web/data', 'services/console/protocol/viewer-frames.ts'],
     ['services/web/components', 'services/web/shell/app.tsx'],
   ])('refuse that %s imports %s', (folder, target) => {
@@ -161,8 +170,8 @@ describe('the architecture checks', () => {
     ["export const quote = /['\"`]/; export const now = Date.now(); // '", 'reads the date'],
     ["export const half = (1 + 2) / 2; export const now = Date.now(); export const third = '/';", 'reads the date'],
   ])('refuse in the library: %s', (source, violation) => {
-    expect(violations({ 'shared/simulation/scenario/catalog/a.ts': source })).toEqual([
-      `shared/simulation/scenario/catalog/a.ts: ${violation}`,
+    expect(violations({ 'shared/scenarios/catalog/a.ts': source })).toEqual([
+      `shared/scenarios/catalog/a.ts: ${violation}`,
     ]);
   });
 
@@ -196,6 +205,11 @@ describe('the architecture checks', () => {
     const sources = sourcesOf({ 'a/one.ts': `import '../b/two.ts';`, 'b/three.ts': `import '../a/four.ts';` });
     expect(importCycles(sources)).toEqual([]);
     expect(folderCycles(sources)).toEqual(['import cycle: a -> b -> a']);
+  });
+
+  it('find a cycle between a folder and a file beside it', () => {
+    const sources = sourcesOf({ 'a/one.ts': `import './b/c/two.ts';`, 'a/b/three.ts': `import '../one.ts';` });
+    expect(folderCycles(sources)).toEqual(['import cycle: a/one.ts -> a/b -> a/one.ts']);
   });
 
   it('ignore comments, strings, fields and keys', () => {

@@ -5,8 +5,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { isNative, listNativeTools } from '../../services/lab/install/native-packages.cjs';
-import { resolvePackage } from '../../services/lab/install/select-packages.cjs';
+import { isNative, listNativeTools } from '../../services/installer/native-packages.cjs';
+import { resolvePackage } from '../../services/installer/select-packages.cjs';
 
 interface Entry {
   readonly version?: string;

@@ -1,7 +1,7 @@
-/** The mutation lists in `test/tools/mutation/` quote source fragments, and go stale when the source changes. */
+/** The mutation lists in `tools/mutation-testing/` quote source fragments, and go stale when the source changes. */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { areas, drawSample, findStale, parseMutations, readMutations } from '../tools/mutation/list.ts';
+import { areas, drawSample, findStale, parseMutations, readMutations } from '../../tools/mutation-testing/list.ts';
 
 const root = join(import.meta.dirname, '../..');
 

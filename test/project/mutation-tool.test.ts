@@ -2,12 +2,12 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { chooseTests, findImporters } from '../../tools/mutation-testing/closest-tests.ts';
+import { selectMutants } from '../../tools/mutation-testing/generate.ts';
+import { applyMutant } from '../../tools/mutation-testing/mutant.ts';
+import { select } from '../../tools/mutation-testing/selection.ts';
+import { findTargets } from '../../tools/mutation-testing/targets.ts';
 import { temporaryFolder } from '../helpers/run-command.ts';
-import { chooseTests, findImporters } from '../tools/mutation/closest-tests.ts';
-import { selectMutants } from '../tools/mutation/generate.ts';
-import { applyMutant } from '../tools/mutation/mutant.ts';
-import { select } from '../tools/mutation/selection.ts';
-import { findTargets } from '../tools/mutation/targets.ts';
 
 const hasGit = spawnSync('git', ['--version']).status === 0;
 
@@ -51,7 +51,9 @@ it('chooses the tests that load a file or have its name, closest first, but none
     'test/far.test.ts': load('user'),
     'test/far.integration.test.ts': load('b'),
     'test/unrelated.test.ts': '',
-    'test/reads-lists.test.ts': [load('b'), load('list').replace('../shared/a', './tools/mutation')].join('\n'),
+    'test/reads-lists.test.ts': [load('b'), load('list').replace('../shared/a', '../tools/mutation-testing')].join(
+      '\n',
+    ),
     'test/shared/a.slow.test.ts': '',
     'test/shared/a/b.test.ts': '',
   };

@@ -147,7 +147,7 @@ it('a tenth lock works everywhere that the other nine do', () => {
  * a nemesis.
  */
 const verdictScript = `
-  const { checkerOf } = require('./shared/simulation/scenario/scenario.ts');
+  const { checkerOf } = require('./shared/scenarios/scenario.ts');
   const { randomCluster } = require('./shared/simulation/simulator/random-cluster.ts');
   const { createScenarioSimulator } = require('./shared/simulation/simulator/run-scenario.ts');
   JSON.stringify(JSON.parse(process.argv[1]).map(([seed, mutex, election]) => {

@@ -5,11 +5,11 @@ import { delimiter, dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { isWindows } from '../../services/common/platform.ts';
+import { parts } from '../../tools/suites/long/parts.ts';
 import { newestRelease } from '../helpers/releases.ts';
-import { parts } from '../tools/long/parts.ts';
 
 const root = join(import.meta.dirname, '../..');
-const runner = join(root, 'test/tools/long/run.ts');
+const runner = join(root, 'tools/suites/long/run.ts');
 const read = (path) => readFileSync(join(root, path), 'utf8');
 const { scripts } = JSON.parse(read('package.json'));
 
@@ -75,7 +75,7 @@ describe('test:long in a small repository', () => {
   );
 
   it('--continue leaves out what has passed, but not after a change or an error outside the tests', () => {
-    const reporter = 'test/tools/long/pass-reporter.ts';
+    const reporter = 'tools/suites/long/pass-reporter.ts';
     const { write, run } = createRepository(`node "${join(root, 'node_modules/vitest/vitest.mjs')}" run --globals`, {
       [reporter]: read(reporter),
       [first]: "it('passes', () => {});",
@@ -136,7 +136,7 @@ describe('test:long', () => {
     const days = [];
     for (const date of ['2027-01-30', '2027-01-31', '2027-02-01']) {
       vi.stubEnv('SEED_DATE', date);
-      days.push(await import(/* @vite-ignore */ `../tools/long/date.ts?day=${days.length}`));
+      days.push(await import(/* @vite-ignore */ `../../tools/suites/long/date.ts?day=${days.length}`));
     }
     expect(days.map(({ firstSeedOfDay }) => firstSeedOfDay - days[0].firstSeedOfDay)).toEqual([0, 50_000, 100_000]);
     expect(days.flatMap(({ shareOfDay }) => shareOfDay([1, 2, 3, 4, 5, 6], 2)).toSorted()).toEqual([1, 2, 3, 4, 5, 6]);

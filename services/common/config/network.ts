@@ -19,7 +19,7 @@ import {
 } from '../../../shared/runtime/faults/types.ts';
 import type { Network } from '../../../shared/runtime/tuning.ts';
 import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
-import { nameResolverOf } from '../../../shared/simulation/scenario/fault-commands.ts';
+import { nameResolverOf } from '../../../shared/scenarios/fault-commands.ts';
 import type { Cluster } from '../cluster.ts';
 import type { VariableValues } from './variables.ts';
 

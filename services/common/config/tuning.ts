@@ -6,7 +6,7 @@
 import { z } from 'zod';
 import { parseJson } from '../../../shared/core/json.ts';
 import type { Tuning } from '../../../shared/runtime/tuning.ts';
-import { clockSettingsSchemas } from '../../../shared/simulation/scenario/file/fields.ts';
+import { clockSettingsSchemas } from '../../../shared/scenarios/file/fields.ts';
 
 const time = z.int().min(0).max(3_600_000_000);
 const schema = z.strictObject(clockSettingsSchemas(time, time.positive()));

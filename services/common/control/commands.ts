@@ -23,7 +23,7 @@ import {
 import type { Node } from '../../../shared/runtime/node/node.ts';
 import { parseSwitch } from '../../../shared/runtime/node/switch-arguments.ts';
 import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
-import { nameResolverOf } from '../../../shared/simulation/scenario/fault-commands.ts';
+import { nameResolverOf } from '../../../shared/scenarios/fault-commands.ts';
 import type { LocalFault } from './local-faults.ts';
 
 type Arguments = readonly (string | number)[];

@@ -9,8 +9,8 @@ import type { IncomingHttpHeaders } from 'node:http';
 import type { WebSocket } from 'ws';
 import { parseJson } from '../../../shared/core/json.ts';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
-import { type Access, bearerTokenOf, mayCommand } from '../server/access.ts';
-import type { SocketEndpoint } from '../server/sockets.ts';
+import { type Access, bearerTokenOf, mayCommand } from '../access/access.ts';
+import type { SocketEndpoint } from '../access/sockets.ts';
 import { createProcessChannel, type ProcessChannel } from './process-channel.ts';
 import type { RunProcessCommand } from './process-control.ts';
 

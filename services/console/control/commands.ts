@@ -16,11 +16,11 @@ import { checkTerm, invalidCommand, noMemberUp, switchConflict } from '../../../
 import type { CommandOutcome, Result } from '../../../shared/monitor/commands/results.ts';
 import { scramble } from '../../../shared/monitor/commands/scramble.ts';
 import { isTimelineCommand, timelineCommands } from '../../../shared/monitor/commands/timeline-plans.ts';
+import type { GivenCommand } from '../../../shared/monitor/facts/records.ts';
 import type { CommandExecutor } from '../../../shared/monitor/frames/live-frames.ts';
-import type { GivenCommand } from '../../../shared/monitor/frames/records.ts';
 import { groupAt, toGivenCommand } from '../../../shared/monitor/journal/given-command.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
-import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
+import type { NodeRecord } from '../../../shared/monitor/nodes/node-record.ts';
 import {
   isLinkCommandName,
   type LinkCommandName,
@@ -29,9 +29,9 @@ import {
   maxFaultDuration,
 } from '../../../shared/runtime/faults/types.ts';
 import { noLeaderToSwitch } from '../../../shared/runtime/node/node.ts';
-import { parseClusterCommand } from '../../../shared/simulation/scenario/command-parser.ts';
-import { type Action, isClusterRequest } from '../../../shared/simulation/scenario/scenario.ts';
-import { commandOf, shortenDurations } from '../../../shared/simulation/scenario/text.ts';
+import { parseClusterCommand } from '../../../shared/scenarios/command-parser.ts';
+import { type Action, isClusterRequest } from '../../../shared/scenarios/scenario.ts';
+import { commandOf, shortenDurations } from '../../../shared/scenarios/text.ts';
 import { localCommands } from '../../common/control/commands.ts';
 import { createHolderKiller } from './kill-holder.ts';
 import type { NodeReply, ProcessControl, SendCommand } from './process-control.ts';

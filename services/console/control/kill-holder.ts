@@ -12,7 +12,7 @@ import {
 import { notInsideYet, type Result } from '../../../shared/monitor/commands/results.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
-import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
+import type { NodeRecord } from '../../../shared/monitor/nodes/node-record.ts';
 import type { SendCommand } from './process-control.ts';
 
 const askEveryMs = 100;

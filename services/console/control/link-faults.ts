@@ -15,8 +15,8 @@ import { isNth } from '../../../shared/monitor/frames/fault-view.ts';
 import type { FaultView } from '../../../shared/monitor/frames/live-frames.ts';
 import { linksOf, toGivenCommand } from '../../../shared/monitor/journal/given-command.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
-import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
-import type { LinkCommand } from '../../../shared/monitor/types.ts';
+import type { NodeRecord } from '../../../shared/monitor/nodes/node-record.ts';
+import type { LinkCommand } from '../../../shared/monitor/nodes/types.ts';
 import { formatLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
 import {
   isLinkCommandName,
@@ -26,7 +26,7 @@ import {
   maxFaultDuration,
 } from '../../../shared/runtime/faults/types.ts';
 import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
-import { parseClusterCommand } from '../../../shared/simulation/scenario/command-parser.ts';
+import { parseClusterCommand } from '../../../shared/scenarios/command-parser.ts';
 import type { NodeReply, SendCommand } from './process-control.ts';
 
 const isTimed = (linkFault: LinkFault<string>): linkFault is LastingLinkFault<string> =>

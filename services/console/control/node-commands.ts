@@ -8,7 +8,7 @@
 import type { WebSocket } from 'ws';
 import { isSilent } from '../../../shared/core/node-state.ts';
 import { commandTimeoutMs, deliveryErrorsOf, type Result } from '../../../shared/monitor/commands/results.ts';
-import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
+import type { NodeRecord } from '../../../shared/monitor/nodes/node-record.ts';
 import { isLinkCommandName } from '../../../shared/runtime/faults/types.ts';
 import type { NodeReply, SendCommand } from './process-control.ts';
 

@@ -16,7 +16,7 @@ import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { CommandExecutor } from '../../../shared/monitor/frames/live-frames.ts';
 import { containerCommand, endPauseCommand, type Orchestrator } from '../../../shared/monitor/frames/shell-commands.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
-import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
+import type { NodeRecord } from '../../../shared/monitor/nodes/node-record.ts';
 import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
 
 const askToRun = (shellCommand: string, reason = ''): Result => ({

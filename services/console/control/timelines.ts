@@ -16,9 +16,9 @@ import {
 } from '../../../shared/monitor/commands/timeline-plans.ts';
 import type { FaultView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
-import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
-import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
-import { commandOf } from '../../../shared/simulation/scenario/text.ts';
+import { scenarios } from '../../../shared/scenarios/catalog/index.ts';
+import type { TimelineEntry } from '../../../shared/scenarios/scenario.ts';
+import { commandOf } from '../../../shared/scenarios/text.ts';
 
 type RunCommand = (verb: string, args: readonly (string | number)[]) => Promise<Result>;
 

@@ -6,8 +6,8 @@
 import { statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { nodeNamer } from '../../../shared/core/text/names.ts';
-import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
-import type { NodeFrame } from '../../../shared/monitor/types.ts';
+import type { NodeRecord } from '../../../shared/monitor/nodes/node-record.ts';
+import type { NodeFrame } from '../../../shared/monitor/nodes/types.ts';
 import type { ClockLimits } from '../../../shared/runtime/clock-limits.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { trueNow } from '../../common/clock.ts';

@@ -11,7 +11,7 @@ import { parseJson } from '../../../shared/core/json.ts';
 import { parseProgramName } from '../../../shared/core/message-names.ts';
 import { count, nullable } from '../../../shared/core/schema.ts';
 import type { TrueTime } from '../../../shared/core/time.ts';
-import { maxCountedKinds, type NodeFrame } from '../../../shared/monitor/types.ts';
+import { maxCountedKinds, type NodeFrame } from '../../../shared/monitor/nodes/types.ts';
 import { type EventOrigin, type EventRead, readEvent } from '../../../shared/runtime/wire/events.ts';
 import { setup } from '../../../shared/runtime/wire/node.ts';
 import { findImplausibleNumber } from '../../../shared/runtime/wire/plausible.ts';

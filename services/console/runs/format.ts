@@ -9,10 +9,10 @@ import { crc32 } from 'node:zlib';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { isObject, parseJson } from '../../../shared/core/json.ts';
 import type { WallClock } from '../../../shared/core/wall-clock.ts';
+import { Journal, type JournalUpdate, type LiveRun } from '../../../shared/monitor/facts/journal.ts';
 import type { HelloFrame, RuntimeName } from '../../../shared/monitor/frames/live-frames.ts';
 import type { ClusterJournal } from '../../../shared/monitor/frames/stored-runs.ts';
-import { Journal, type JournalUpdate, type LiveRun } from '../../../shared/monitor/journal/journal.ts';
-import { Outline, type Position } from '../../../shared/monitor/resume/outline.ts';
+import { Outline, type Position } from '../../../shared/monitor/journal/outline.ts';
 import type { Progress, StoredRun } from '../../../shared/monitor/resume/stored-run.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 

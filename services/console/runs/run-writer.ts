@@ -6,7 +6,7 @@
 import { constants } from 'node:fs';
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { JournalReader } from '../../../shared/monitor/journal/reader.ts';
+import { JournalReader } from '../../../shared/monitor/facts/reader.ts';
 import type { StoredRun } from '../../../shared/monitor/resume/stored-run.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { retryInBackground } from '../../common/held-files.ts';

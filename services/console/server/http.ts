@@ -16,8 +16,6 @@ import { type ClusterJournal, formatJournalLines } from '../../../shared/monitor
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { markAuthenticated, openPort, type Port } from '../../common/net/port.ts';
 import { packageFolder } from '../../common/package.ts';
-import { type CommandRouter, parseCommand } from '../control/commands.ts';
-import type { EarlierRuns } from '../runs/stored-runs.ts';
 import {
   type Access,
   bearerTokenOf,
@@ -26,7 +24,9 @@ import {
   mayCommand,
   mayView,
   pathOf,
-} from './access.ts';
+} from '../access/access.ts';
+import { type CommandRouter, parseCommand } from '../control/commands.ts';
+import type { EarlierRuns } from '../runs/stored-runs.ts';
 
 const webUiFolder = join(packageFolder, 'dist/page');
 

@@ -14,17 +14,17 @@ import type { IncomingMessage } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
 import type { RawData, WebSocket } from 'ws';
 import { release } from '../../../shared/core/release.ts';
+import type { Entry } from '../../../shared/monitor/facts/episodes.ts';
+import type { JournalUpdate } from '../../../shared/monitor/facts/journal.ts';
+import { JournalReader } from '../../../shared/monitor/facts/reader.ts';
 import type { HelloFrame, UnnumberedFrame, ViewerFrame } from '../../../shared/monitor/frames/live-frames.ts';
-import type { Entry } from '../../../shared/monitor/journal/episodes.ts';
-import type { JournalUpdate } from '../../../shared/monitor/journal/journal.ts';
-import { JournalReader } from '../../../shared/monitor/journal/reader.ts';
 import type { Monitor } from '../../../shared/monitor/monitor.ts';
 import { eventsForViewers, splitState } from '../../../shared/monitor/viewer-data.ts';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
 import { BoundedSockets, markAuthenticated } from '../../common/net/port.ts';
+import { type Access, hasAllowedOrigin, mayCommand, mayView } from '../access/access.ts';
+import type { SocketEndpoint } from '../access/sockets.ts';
 import { decodeViewerFrame } from '../protocol/viewer-frames.ts';
-import { type Access, hasAllowedOrigin, mayCommand, mayView } from './access.ts';
-import type { SocketEndpoint } from './sockets.ts';
 
 export interface LiveOptions {
   readonly access: Access;

@@ -3,10 +3,10 @@
  * command goes through the console, which kills and pauses nodes as it does for the web UI.
  */
 import type { NamedNode } from '../../../shared/core/text/names.ts';
+import { Failure } from '../../common/cli/failure.ts';
 import { consoleId } from '../../common/cluster.ts';
+import { readTokenFile } from '../../console/access/token-file.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
-import { readTokenFile } from '../../console/server/token-file.ts';
-import { Failure } from '../failure.ts';
 import { type ConsoleEndpoint, fetchState, sendCommand } from './console-client.ts';
 
 interface ServiceCluster {

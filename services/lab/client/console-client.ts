@@ -6,9 +6,9 @@ import type { Result } from '../../../shared/monitor/commands/results.ts';
 import type { HistoryResponse, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { finishWithinMs } from '../../../shared/runtime/faults/types.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { Failure } from '../../common/cli/failure.ts';
 import { type HttpRequestOptions, type HttpResponse, sendRequest } from '../../common/net/request.ts';
 import type { Command } from '../../console/control/commands.ts';
-import { Failure } from '../failure.ts';
 
 /**
  * The timeout is ten ping intervals. So a larger PING_MS lengthens it, as it lengthens the timeouts of the WebSocket

@@ -4,7 +4,7 @@
  */
 import type { ProcessCommandName } from '../../../shared/monitor/commands/process-commands.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
-import { type DockerResult, runDocker, runDockerAsync } from './docker.ts';
+import { type DockerResult, runDocker, runDockerAsync } from '../../common/docker/docker.ts';
 
 export interface Container {
   readonly id: string;

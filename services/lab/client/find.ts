@@ -6,16 +6,16 @@
  */
 import { realpathSync } from 'node:fs';
 import type { NamedNode } from '../../../shared/core/text/names.ts';
+import { Failure } from '../../common/cli/failure.ts';
 import { consoleId } from '../../common/cluster.ts';
 import { isInstalled, packageFolder } from '../../common/package.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
-import { Failure } from '../failure.ts';
-import { loopback, readPortVariable } from '../launcher/ports.ts';
+import { loopback, readPortVariable } from '../../launcher/ports.ts';
+import { findRuns, isAlive, type RunFile } from '../../launcher/run-file.ts';
+import type { ExpiryResult, TimedFaults } from '../../launcher/timed-faults.ts';
 import { clusterOfService } from './compose-service.ts';
 import type { ConsoleEndpoint } from './console-client.ts';
 import { type Container, controlService, listContainers, readOperatorToken } from './containers.ts';
-import { findRuns, isAlive, type RunFile } from './run-file.ts';
-import type { ExpiryResult, TimedFaults } from './timed-faults.ts';
 
 /** A handle to a running cluster. */
 export interface RunningCluster {
@@ -173,7 +173,7 @@ function containerCluster({ name, port, containers: all }: Project): RunningClus
   const console = all.find(({ service }) => service === 'console');
   const containerOf = (node: string): Container | undefined => all.find(({ service }) => service === node);
   const loadControl = async (): Promise<ProcessControl> => {
-    const { createTimedFaults } = await import('./timed-faults.ts');
+    const { createTimedFaults } = await import('../../launcher/timed-faults.ts');
     const { createFileUndoStore } = await import('./undo-files.ts');
     return createTimedFaults(
       (command, node) => controlService(all, node, command),

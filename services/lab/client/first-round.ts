@@ -2,8 +2,8 @@
 
 import { nodeNamer } from '../../../shared/core/text/names.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { Failure } from '../../common/cli/failure.ts';
 import { firstRoundExplainer } from '../../common/first-round.ts';
-import { Failure } from '../failure.ts';
 import { type ConsoleEndpoint, fetchHistory } from './console-client.ts';
 import { waitForResult } from './wait.ts';
 

@@ -4,13 +4,13 @@
  */
 
 import { podControlScript, podOf } from '../../../shared/monitor/frames/shell-commands.ts';
+import { Failure } from '../../common/cli/failure.ts';
 import { consoleId, parseCluster } from '../../common/cluster.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
-import { Failure } from '../failure.ts';
+import { createTimedFaults } from '../../launcher/timed-faults.ts';
 import type { ConsoleEndpoint } from './console-client.ts';
 import type { RunningCluster } from './find.ts';
 import { forwardPort, type KubectlTarget, runKubectl, runKubectlAsync } from './kubectl.ts';
-import { createTimedFaults } from './timed-faults.ts';
 import { createFileUndoStore } from './undo-files.ts';
 
 const consoleResource = 'deployment/console';

@@ -5,11 +5,11 @@
 import { parseJson } from '../../../shared/core/json.ts';
 import { type ProcessCommandName, undoCommands } from '../../../shared/monitor/commands/process-commands.ts';
 import { finishWithinMs } from '../../../shared/runtime/faults/types.ts';
+import { Failure } from '../../common/cli/failure.ts';
 import { sendRequest } from '../../common/net/request.ts';
-import { Failure } from '../failure.ts';
-import type { LauncherRequest } from '../launcher/control-server.ts';
-import type { RunFile } from './run-file.ts';
-import type { ExpiryResult, TimedFaults } from './timed-faults.ts';
+import type { LauncherRequest } from '../../launcher/control-server.ts';
+import type { RunFile } from '../../launcher/run-file.ts';
+import type { ExpiryResult, TimedFaults } from '../../launcher/timed-faults.ts';
 
 /** The launcher answers a `restart` only when the node listens on its port again, which may take a minute. */
 const timeoutMsOf = ({ verb }: LauncherRequest): number => (verb === 'restart' ? finishWithinMs : 30_000);

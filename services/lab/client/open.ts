@@ -3,7 +3,7 @@
  * context.
  */
 import type { Command } from 'commander';
-import { usageFailure } from '../failure.ts';
+import { usageFailure } from '../../common/cli/failure.ts';
 import { findCluster, type RunningCluster } from './find.ts';
 
 /** The options that select a cluster. */

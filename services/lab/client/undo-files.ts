@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { removeFile } from '../../common/held-files.ts';
-import { privateFolder } from './run-file.ts';
-import type { PendingUndo, UndoStore } from './timed-faults.ts';
+import { privateFolder } from '../../launcher/run-file.ts';
+import type { PendingUndo, UndoStore } from '../../launcher/timed-faults.ts';
 
 /** `idOf` gives a key that is unique to the node and its cluster, so that a new cluster starts without faults. */
 export function createFileUndoStore(idOf: (node: string) => string): UndoStore {

@@ -1,6 +1,6 @@
 /** Waits for a condition instead of a fixed time, so that a slow machine works too, up to a timeout. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Failure } from '../failure.ts';
+import { Failure } from '../../common/cli/failure.ts';
 
 /** Polls until the result is neither `undefined` nor `false`. `failureMessage` describes what did not happen. */
 export async function waitForResult<T>(

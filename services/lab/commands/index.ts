@@ -4,8 +4,8 @@
  * help come from summaries.json.
  */
 import type { Command } from 'commander';
-import { faultHeadings } from '../help.ts';
-import { summaries } from './summaries.ts';
+import { faultHeadings } from '../help/help.ts';
+import { summaries } from '../help/summaries.ts';
 
 type Register = (program: Command) => void;
 
@@ -52,16 +52,12 @@ const sources: Readonly<Record<string, readonly (readonly [names: string, regist
     ['grade', async () => (await import('./programs/grade.ts')).registerGrade],
     ['sockets', async () => (await import('./programs/sockets.ts')).registerSockets],
   ],
-  'Model checking and mutation testing': [
-    ['search', async () => (await import('./experiments/search.ts')).registerSearch],
-    ['mutants', async () => (await import('./experiments/mutants.ts')).registerMutants],
-  ],
+  'Model checking': [['search', async () => (await import('./experiments/search.ts')).registerSearch]],
   'Recorded histories': [
     ['replay diff', async () => (await import('./experiments/replay.ts')).registerReplay],
     ['export', async () => (await import('./cluster/export.ts')).registerExport],
   ],
-  'Benchmarks and setup': [
-    ['bench', async () => (await import('./experiments/bench.ts')).registerBench],
+  Setup: [
     ['doctor', async () => (await import('./cluster/doctor.ts')).registerDoctor],
     ['compose', async () => (await import('./cluster/compose.ts')).registerCompose],
     ['completion', loadCompletion],

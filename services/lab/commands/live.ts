@@ -6,10 +6,10 @@ import type { Result } from '../../../shared/monitor/commands/results.ts';
 import { leadersOf } from '../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { describeSplitBrain } from '../../../shared/monitor/sentences/alerts.ts';
+import { Failure, usageFailure } from '../../common/cli/failure.ts';
 import { type ConsoleEndpoint, sendCommand } from '../client/console-client.ts';
 import type { RunningCluster } from '../client/find.ts';
 import { type LiveFlags, openCluster } from '../client/open.ts';
-import { Failure, usageFailure } from '../failure.ts';
 
 /** The result of a command: `fields` for `--json`, and `text` for the terminal. */
 export interface CommandOutput {

@@ -4,9 +4,9 @@
  * arguments.
  */
 import type { Command } from 'commander';
-import { optionsOf } from '../../../shared/simulation/scenario/command-names.ts';
-import { type ClusterCommand, parseFaultCommand } from '../../../shared/simulation/scenario/fault-commands.ts';
-import { usageFailure } from '../failure.ts';
+import { optionsOf } from '../../../shared/scenarios/command-names.ts';
+import { type ClusterCommand, parseFaultCommand } from '../../../shared/scenarios/fault-commands.ts';
+import { usageFailure } from '../../common/cli/failure.ts';
 
 /**
  * Parses without contacting a cluster, so that a mistake is reported even if no cluster runs. Any argument is therefore

@@ -4,7 +4,7 @@
  */
 import type { Command, Option } from 'commander';
 import { foldName } from '../../../shared/core/text/names.ts';
-import { helpTopics } from '../help.ts';
+import { helpTopics } from '../help/help.ts';
 import { findValues, type Slot, type Values } from './values.ts';
 import type { Typed } from './words.ts';
 

@@ -3,11 +3,11 @@
  * default cluster.
  */
 import type { NamedNode } from '../../../shared/core/text/names.ts';
+import { Failure } from '../../common/cli/failure.ts';
+import { clusterOf } from '../../launcher/cluster.ts';
 import { fetchState } from '../client/console-client.ts';
 import { listContainers } from '../client/containers.ts';
 import { findCluster } from '../client/find.ts';
-import { Failure } from '../failure.ts';
-import { clusterOf } from '../launcher/cluster.ts';
 
 /** The limit for each answer of Docker and of the console. The shell does not respond while it waits. */
 const timeoutMs = 500;

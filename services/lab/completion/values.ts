@@ -5,7 +5,7 @@
  */
 import { type Argument, type Command, Option } from 'commander';
 import { matchName } from '../../../shared/core/text/names.ts';
-import type { NamesParser } from '../options.ts';
+import type { NamesParser } from '../../common/cli/options.ts';
 
 /** An option or an argument on a command line. */
 export interface Slot {
@@ -67,7 +67,7 @@ const sourcesByPlaceholder: Readonly<Record<string, Source>> = {
   message: messages,
   kind: messages,
   scenario: async () => ({
-    names: (await import('../../../shared/simulation/scenario/catalog/index.ts')).scenarios.map(({ name }) => name),
+    names: (await import('../../../shared/scenarios/catalog/index.ts')).scenarios.map(({ name }) => name),
     paths: 'files',
   }),
   assignment: async () => {
@@ -107,13 +107,12 @@ export const sourcesByCommand: Readonly<Record<string, Source>> = {
   },
   'search --mutant': async ({ args: [name = ''] }) => {
     const lock = matchName(name, (await loadChoices()).mutex);
-    return lock === undefined ? {} : { names: (await import('../mutants/lock-lookup.ts')).mutantNamesOf(lock) };
+    return lock === undefined
+      ? {}
+      : { names: (await import('../../../shared/simulation/model-check/lock-mutants.ts')).mutantNamesOf(lock) };
   },
-  'mutants --of': async () => ({
-    names: [...new Set((await import('../mutants/index.ts')).mutants.map(({ name }) => name.replace(/\/.*/, '')))],
-  }),
   'check --stage': async ({ args: [name = ''] }) => {
-    const { loadAssignment } = await import('../check/assignment.ts');
+    const { loadAssignment } = await import('../../grader/check/assignment.ts');
     try {
       return { names: loadAssignment(name).stages.map((stage) => stage.name) };
     } catch {

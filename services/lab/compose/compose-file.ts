@@ -5,8 +5,8 @@
  */
 import { join } from 'node:path';
 import { type Document, isScalar, Pair, Scalar, visit } from 'yaml';
-import { clusterOf, type LabNode } from '../launcher/cluster.ts';
-import { liveElectionTimeout } from '../launcher/scaled-intervals.ts';
+import { clusterOf, type LabNode } from '../../launcher/cluster.ts';
+import { liveElectionTimeout } from '../../launcher/scaled-intervals.ts';
 import {
   mappingAt,
   membersOf,

@@ -2,7 +2,7 @@
  * Generates the Docker Swarm stack file for any number of members and hosts. The checked-in docker-stack.yml is the
  * template.
  */
-import { clusterOf } from '../launcher/cluster.ts';
+import { clusterOf } from '../../launcher/cluster.ts';
 import { formatClusterVariable } from './compose-file.ts';
 import {
   membersOf,

@@ -4,9 +4,9 @@
  */
 
 import { type Document, isMap, isScalar, type Node, Pair, Scalar, visit, type YAMLMap } from 'yaml';
-import { parseYaml } from '../../../shared/simulation/scenario/file/yaml.ts';
-import { clusterOf, formatDrift, type LabNode, maxLabMembers } from '../launcher/cluster.ts';
-import { liveElectionTimeout, scaleIntervals } from '../launcher/scaled-intervals.ts';
+import { parseYaml } from '../../../shared/scenarios/file/yaml.ts';
+import { clusterOf, formatDrift, type LabNode, maxLabMembers } from '../../launcher/cluster.ts';
+import { liveElectionTimeout, scaleIntervals } from '../../launcher/scaled-intervals.ts';
 
 export type Mapping = YAMLMap<Scalar<string>, Node>;
 

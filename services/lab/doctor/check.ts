@@ -1,5 +1,5 @@
 /** One line of the output of `doctor`. */
-import { adaptCommands } from '../invocation.ts';
+import { adaptCommands } from '../../common/cli/invocation.ts';
 
 type CheckStatus = 'ok' | 'warning' | 'problem';
 

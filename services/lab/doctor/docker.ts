@@ -3,14 +3,14 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import { decodeText } from '../../../shared/simulation/formats/text.ts';
+import { decodeText } from '../../../shared/formats/text.ts';
+import { type DockerResult, runDocker } from '../../common/docker/docker.ts';
+import { errorOf, findEngine } from '../../common/docker/engine.ts';
 import { describeFileError } from '../../common/files.ts';
 import { dockerFolder } from '../../common/package.ts';
-import { type DockerResult, runDocker } from '../client/docker.ts';
-import { findComposePortProblems, readComposePort } from '../launcher/ports.ts';
-import { codespaceUrl } from '../launcher/public-url.ts';
+import { findComposePortProblems, readComposePort } from '../../launcher/ports.ts';
+import { codespaceUrl } from '../../launcher/public-url.ts';
 import { check, type DoctorCheck } from './check.ts';
-import { errorOf, findEngine } from './engine.ts';
 
 /** Compose 2.3 is the first to accept the keys `name`, `pids` and `selinux` of the Compose files. */
 const minVersions = { Engine: '20.10', Compose: '2.3' } as const;

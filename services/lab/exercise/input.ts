@@ -3,7 +3,7 @@ import { InputError } from '../../../shared/teaching/exercises/reader/form.ts';
 import { describeMistake } from '../../../shared/teaching/exercises/sentences/mistakes.ts';
 import { describeRemark, type Remark } from '../../../shared/teaching/exercises/sentences/remarks.ts';
 import { optionVoice } from '../../../shared/teaching/exercises/sentences/voice.ts';
-import { usageFailure } from '../failure.ts';
+import { usageFailure } from '../../common/cli/failure.ts';
 
 /** Reports an invalid input as a usage failure. */
 export function readInput<T>(read: () => T): T {

@@ -1,10 +1,10 @@
 /** The arguments and options with which `lockstep exercise` takes a student's own program, and its notice of a report. */
 
 import type { Command } from 'commander';
+import { usageFailure } from '../../common/cli/failure.ts';
+import { parseTimeoutOption } from '../../common/cli/options.ts';
 import { commandFromWords } from '../../common/program/command.ts';
-import type { Program } from '../check/options.ts';
-import { usageFailure } from '../failure.ts';
-import { parseTimeoutOption } from '../options.ts';
+import type { Program } from '../../grader/check/options.ts';
 
 export interface ProgramFlags {
   readonly program?: string;

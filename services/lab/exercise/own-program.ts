@@ -2,7 +2,7 @@
 
 import { formatAll } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import type { Scenario } from '../../../shared/scenarios/scenario.ts';
 import {
   type ProgramRun,
   type ProgramRunOptions,
@@ -26,25 +26,25 @@ import { type OutputRemark, writeRecord } from '../../../shared/teaching/exercis
 import { writeWorkedAnswer } from '../../../shared/teaching/exercises/report.ts';
 import { simulateTask } from '../../../shared/teaching/exercises/simulate.ts';
 import type { Task } from '../../../shared/teaching/exercises/types.ts';
+import { exitCodes, Failure, StartFailure, usageFailure } from '../../common/cli/failure.ts';
+import { createInterruptSignal } from '../../common/cli/interrupts.ts';
+import { adaptCommands } from '../../common/cli/invocation.ts';
+import { createProgressLine } from '../../common/cli/progress.ts';
 import { version } from '../../common/package.ts';
 import { formatCommand, formatProgramArguments } from '../../common/program/command.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';
-import { runBuild } from '../check/build.ts';
-import { listProgramFiles } from '../check/inputs.ts';
-import { stageToJson } from '../check/json.ts';
-import type { Program } from '../check/options.ts';
-import { formatOutput } from '../check/reports.ts';
-import { runCheck } from '../check/run-check.ts';
-import { type CheckPlan, countPassed, initialResults } from '../check/stages.ts';
-import { formatSummary } from '../check/text.ts';
-import { exitCodes, Failure, StartFailure, usageFailure } from '../failure.ts';
-import { fileKinds } from '../file-kinds.ts';
-import { createInterruptSignal } from '../interrupts.ts';
-import { adaptCommands } from '../invocation.ts';
-import { openOutput, tryToWrite } from '../output.ts';
-import { jobsOf } from '../parallel/threads.ts';
+import { jobsOf } from '../../common/threads/threads.ts';
+import { fileKinds } from '../../common/user-files/file-kinds.ts';
+import { openOutput, tryToWrite } from '../../common/user-files/output.ts';
+import { runBuild } from '../../grader/check/build.ts';
+import { listProgramFiles } from '../../grader/check/inputs.ts';
+import { stageToJson } from '../../grader/check/json.ts';
+import type { Program } from '../../grader/check/options.ts';
+import { formatOutput } from '../../grader/check/reports.ts';
+import { runCheck } from '../../grader/check/run-check.ts';
+import { type CheckPlan, countPassed, initialResults } from '../../grader/check/stages.ts';
+import { formatSummary } from '../../grader/check/text.ts';
 import { type Runtime, runtimePhrases } from '../runner/runtime-names.ts';
-import { createProgressLine } from '../terminal/progress.ts';
 import { formatRemarks, readInput, remarksToJson } from './input.ts';
 import { describeReport, type ProgramFlags } from './options.ts';
 import { findSources } from './sources.ts';

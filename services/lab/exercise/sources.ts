@@ -1,11 +1,11 @@
 /** Finds the source files of a student's program, for the report of an exercise. */
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, normalize } from 'node:path';
-import { decodeText, hasStrayBytes, notUtf8 } from '../../../shared/simulation/formats/text.ts';
+import { decodeText, hasStrayBytes, notUtf8 } from '../../../shared/formats/text.ts';
 import type { SourceFile } from '../../../shared/teaching/exercises/program/report.ts';
+import { reasonOf, usageFailure } from '../../common/cli/failure.ts';
 import { isSourceName, listWords } from '../../common/program/start-failure.ts';
-import type { Program } from '../check/options.ts';
-import { reasonOf, usageFailure } from '../failure.ts';
+import type { Program } from '../../grader/check/options.ts';
 
 export interface FoundSource extends SourceFile {
   readonly path: string;

@@ -1,7 +1,7 @@
 /** The runs of `lockstep compare` as a job. Each part simulates and checks one scenario, and retains no event. */
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { checkerOf, endOf, type Scenario } from '../../../shared/scenarios/scenario.ts';
 import { type Figures, FiguresFold } from '../../../shared/simulation/report/figures.ts';
-import { checkerOf, endOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { type Sliced, withVerdictsSoFar } from '../../../shared/simulation/simulator/slices.ts';
 import { simulatedContextOf, simulateInSlices } from '../runner/simulated.ts';
 import type { JobDefinition } from './job.ts';

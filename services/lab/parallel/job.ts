@@ -4,7 +4,7 @@
  */
 import { mapSlices, type Sliced } from '../../../shared/simulation/simulator/slices.ts';
 import { EndlessRunError } from '../../../shared/simulation/simulator/work-limit.ts';
-import { exitCodeOfEndlessRun, Failure } from '../failure.ts';
+import { exitCodeOfEndlessRun, Failure } from '../../common/cli/failure.ts';
 
 export interface Job<Result> {
   readonly parts: number;

@@ -1,10 +1,10 @@
 /** Runs a job. Results and errors arrive in the order of the parts, however many threads there are. */
-import { Failure, reasonOf } from '../failure.ts';
-import type { LongTask } from '../long-task.ts';
+import { Failure, reasonOf } from '../../common/cli/failure.ts';
+import type { LongTask } from '../../common/cli/long-task.ts';
+import { createThreadPool, isRefusedThread } from '../../common/threads/pool.ts';
+import { startWorker } from '../../common/threads/threads.ts';
 import { createSharedState, type JobDefinition, type Outcome, runPart } from './job.ts';
 import type { ThreadData } from './job-thread.ts';
-import { createThreadPool, isRefusedThread } from './pool.ts';
-import { startWorker } from './threads.ts';
 
 export interface JobOptions<Result> {
   /** With 1, the job runs on the main thread. */

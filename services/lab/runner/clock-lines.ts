@@ -7,7 +7,7 @@ import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { sentenceOf } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
 import { listCounted } from '../../../shared/runtime/sentences/round.ts';
-import { configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { configOf, type Scenario } from '../../../shared/scenarios/scenario.ts';
 
 /** In other scenarios, the clocks are only the background. */
 export const isAboutClocks = ({ election, mutex, tuning, timeline }: Scenario): boolean =>

@@ -1,10 +1,10 @@
 /** Takes the events that a console has collected, and prepares them for the checkers. */
 
+import type { Switch } from '../../../shared/histories/file/run-record.ts';
+import { summariseHistory } from '../../../shared/histories/replay/history-summary.ts';
+import { addStarts, firstEvents } from '../../../shared/histories/replay/inferred-events.ts';
 import type { NodeView } from '../../../shared/monitor/frames/live-frames.ts';
 import { type HistoryEvent, isCommandNote } from '../../../shared/runtime/history.ts';
-import type { Switch } from '../../../shared/simulation/formats/run-record.ts';
-import { summariseHistory } from '../../../shared/simulation/replay/history-summary.ts';
-import { addStarts, firstEvents } from '../../../shared/simulation/replay/inferred-events.ts';
 
 /**
  * The console retains only the newest part of a long history, and that part begins at a different time for each node.

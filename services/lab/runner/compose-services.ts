@@ -2,9 +2,9 @@
  * Assigns the nodes of a scenario to the services of the Compose file. The services have the names and ids of the
  * default cluster's nodes.
  */
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { cannotStart } from '../failure.ts';
-import { clusterOf } from '../launcher/cluster.ts';
+import type { Scenario } from '../../../shared/scenarios/scenario.ts';
+import { cannotStart } from '../../common/cli/failure.ts';
+import { clusterOf } from '../../launcher/cluster.ts';
 
 /** The Compose file has ten members. Five of them are in the Compose profile `ten`. */
 const services = clusterOf(10);

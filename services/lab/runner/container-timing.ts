@@ -6,7 +6,7 @@
 
 import { longest, seconds, sum } from '../../../shared/core/time.ts';
 import { electionConfigOf } from '../../../shared/runtime/tuning.ts';
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import type { Scenario } from '../../../shared/scenarios/scenario.ts';
 
 const minAnswerTimeout = seconds(3);
 

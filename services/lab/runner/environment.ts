@@ -5,8 +5,8 @@ import { type Duration, milliseconds } from '../../../shared/core/time.ts';
 import { formatDelay } from '../../../shared/runtime/faults/delay.ts';
 import { formatLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
 import { delaysOf, electionConfigOf, mutexConfigOf } from '../../../shared/runtime/tuning.ts';
-import { configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import type { Environment } from '../launcher/environment.ts';
+import { configOf, type Scenario } from '../../../shared/scenarios/scenario.ts';
+import type { Environment } from '../../launcher/environment.ts';
 
 const inMs = (us: number): string => `${us / milliseconds(1)}`;
 const onOrOff = (enabled: boolean): string => (enabled ? 'on' : 'off');

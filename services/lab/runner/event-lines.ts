@@ -6,7 +6,7 @@ import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { sentenceOf } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
 import { Reclaims } from '../../../shared/runtime/sentences/reclaims.ts';
-import { configOf, type RunStart } from '../../../shared/simulation/scenario/scenario.ts';
+import { configOf, type RunStart } from '../../../shared/scenarios/scenario.ts';
 import { createClockTeller, isAboutClocks } from './clock-lines.ts';
 
 export interface Line {

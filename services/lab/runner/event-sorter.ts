@@ -3,9 +3,9 @@
  * does.
  */
 import TinyQueue from 'tinyqueue';
+import { compareEvents, type EventPosition } from '../../../shared/histories/file/history.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { compareEvents, type EventPosition } from '../../../shared/simulation/formats/history.ts';
-import { Spool } from '../spool.ts';
+import { Spool } from '../../common/user-files/spool.ts';
 
 const defaultBatchCharacters = 4 * 1024 * 1024;
 

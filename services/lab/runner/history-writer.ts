@@ -4,16 +4,16 @@
  * written after the run.
  */
 import { statfsSync } from 'node:fs';
+import { writeFirstLine, writeLine } from '../../../shared/histories/file/history.ts';
+import { scenarioRunRecord } from '../../../shared/histories/file/run-record.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { writeFirstLine, writeLine } from '../../../shared/simulation/formats/history.ts';
-import { scenarioRunRecord } from '../../../shared/simulation/formats/run-record.ts';
-import { estimateRunSize } from '../../../shared/simulation/scenario/file/size.ts';
-import type { CheckResult, RunContext, Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { estimateRunSize } from '../../../shared/scenarios/file/size.ts';
+import type { CheckResult, RunContext, Scenario } from '../../../shared/scenarios/scenario.ts';
+import { Failure, usageFailure } from '../../common/cli/failure.ts';
+import type { LongTask } from '../../common/cli/long-task.ts';
 import { version } from '../../common/package.ts';
-import { Failure, usageFailure } from '../failure.ts';
-import type { LongTask } from '../long-task.ts';
-import { type Output, tryToWrite } from '../output.ts';
-import { Spool } from '../spool.ts';
+import { type Output, tryToWrite } from '../../common/user-files/output.ts';
+import { Spool } from '../../common/user-files/spool.ts';
 import { formatGigabytes } from './simulated.ts';
 
 const minBytesToCheck = 1e8;

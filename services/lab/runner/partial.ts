@@ -2,8 +2,8 @@
 
 import { describeDuration } from '../../../shared/core/text/duration.ts';
 import type { Duration } from '../../../shared/core/time.ts';
-import type { RunContext } from '../../../shared/simulation/scenario/scenario.ts';
-import { exitCodes, Failure } from '../failure.ts';
+import type { RunContext } from '../../../shared/scenarios/scenario.ts';
+import { exitCodes, Failure } from '../../common/cli/failure.ts';
 
 export const interruptedEarly = (): Failure =>
   new Failure('Interrupted before there was a result.', exitCodes.interrupted);

@@ -3,11 +3,11 @@
 import { describeAge, describeDuration } from '../../../shared/core/text/duration.ts';
 import { type Duration, elapsed, type TrueTime } from '../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import type { RunContext, Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import type { RunContext, Scenario } from '../../../shared/scenarios/scenario.ts';
 import type { DeclinedSwitch } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { EndlessRunError } from '../../../shared/simulation/simulator/work-limit.ts';
+import type { LongTask } from '../../common/cli/long-task.ts';
 import { trueNow } from '../../common/clock.ts';
-import type { LongTask } from '../long-task.ts';
 import { interruptedEarly } from './partial.ts';
 import type { Runtime } from './runtime-names.ts';
 import type { OwnProgram, RealRuntime } from './runtimes.ts';

@@ -7,12 +7,12 @@ import type { ProcessCommandName } from '../../../shared/monitor/commands/proces
 import type { Result } from '../../../shared/monitor/commands/results.ts';
 import { removePath } from '../../common/held-files.ts';
 import { dockerFolder } from '../../common/package.ts';
-import { createTemporaryProject } from '../bench/compose-project.ts';
+import type { Environment } from '../../launcher/environment.ts';
+import { type LaunchOptions, launch } from '../../launcher/launcher.ts';
+import { findFreePort, loopback } from '../../launcher/ports.ts';
 import type { ConsoleEndpoint } from '../client/console-client.ts';
 import { type Container, controlService, listContainers } from '../client/containers.ts';
-import type { Environment } from '../launcher/environment.ts';
-import { type LaunchOptions, launch } from '../launcher/launcher.ts';
-import { findFreePort, loopback } from '../launcher/ports.ts';
+import { createTemporaryProject } from './compose-project.ts';
 
 export interface RealCluster {
   readonly console: ConsoleEndpoint;

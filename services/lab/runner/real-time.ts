@@ -16,20 +16,20 @@ import {
   sum,
   type TrueTime,
 } from '../../../shared/core/time.ts';
+import { Incarnations } from '../../../shared/histories/replay/inferred-events.ts';
 import { maxDelayOf } from '../../../shared/runtime/faults/delay.ts';
 import { type HistoryEvent, isMessageEvent } from '../../../shared/runtime/history.ts';
 import { partOf } from '../../../shared/runtime/node/routing.ts';
 import { workloadOf } from '../../../shared/runtime/program/member.ts';
-import { Incarnations } from '../../../shared/simulation/replay/inferred-events.ts';
-import type { Run, RunContext, Scenario, TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
-import { commandOf } from '../../../shared/simulation/scenario/text.ts';
+import type { Run, RunContext, Scenario, TimelineEntry } from '../../../shared/scenarios/scenario.ts';
+import { commandOf } from '../../../shared/scenarios/text.ts';
 import type { DeclinedSwitch } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { cannotStart, Failure } from '../../common/cli/failure.ts';
 import { trueNow, wallNow } from '../../common/clock.ts';
 import { formatProgramFailures } from '../../common/program-failure.ts';
+import { requireWorkingProgram } from '../../launcher/own-program.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchState } from '../client/console-client.ts';
 import { waitForResult } from '../client/wait.ts';
-import { cannotStart, Failure } from '../failure.ts';
-import { requireWorkingProgram } from '../launcher/own-program.ts';
 import { withContainerTiming } from './container-timing.ts';
 import { simulatorOnlySettings } from './environment.ts';
 import { EventSorter } from './event-sorter.ts';

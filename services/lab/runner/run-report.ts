@@ -6,12 +6,11 @@
 import { RunChecker } from '../../../shared/checkers/run-checker.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { elapsed, type TrueTime } from '../../../shared/core/time.ts';
+import { createLineFormatter } from '../../../shared/formats/transcript.ts';
+import { createCheckedFilter } from '../../../shared/histories/replay/inferred-events.ts';
+import { isElectionActivity, resultWithoutExpectations } from '../../../shared/histories/replay/replay.ts';
 import { RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
 import { type HistoryEvent, isCommandNote, isMessageEvent } from '../../../shared/runtime/history.ts';
-import { createCheckedFilter } from '../../../shared/simulation/replay/inferred-events.ts';
-import { isElectionActivity, resultWithoutExpectations } from '../../../shared/simulation/replay/replay.ts';
-import { type ReportOptions, reportLines } from '../../../shared/simulation/report/report.ts';
-import { createLineFormatter } from '../../../shared/simulation/report/transcript.ts';
 import {
   type CheckResult,
   checkedClusterOf,
@@ -19,11 +18,12 @@ import {
   namesOf,
   type RunContext,
   type RunStart,
-} from '../../../shared/simulation/scenario/scenario.ts';
-import { ScenarioChecker } from '../../../shared/simulation/scenario/scenario-checker.ts';
+} from '../../../shared/scenarios/scenario.ts';
+import { ScenarioChecker } from '../../../shared/scenarios/scenario-checker.ts';
+import { type ReportOptions, reportLines } from '../../../shared/simulation/report/report.ts';
 import type { DeclinedSwitch } from '../../../shared/simulation/simulator/run-scenario.ts';
-import { Spool } from '../spool.ts';
-import { coloured, outputColumns } from '../terminal/text.ts';
+import { coloured, outputColumns } from '../../common/cli/text.ts';
+import { Spool } from '../../common/user-files/spool.ts';
 import { isAboutClocks } from './clock-lines.ts';
 import { EventLines } from './event-lines.ts';
 import { formatRunSummary } from './run-summary.ts';

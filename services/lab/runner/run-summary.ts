@@ -9,15 +9,9 @@ import { pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import type { Duration } from '../../../shared/core/time.ts';
+import { nameOf } from '../../../shared/formats/transcript.ts';
 import type { RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
 import type { ClockAt } from '../../../shared/runtime/oracle.ts';
-import {
-  describeDeclinedSwitch,
-  describeJitter,
-  listExpectations,
-  type ReportParts,
-} from '../../../shared/simulation/report/report.ts';
-import { nameOf } from '../../../shared/simulation/report/transcript.ts';
 import {
   type CheckResult,
   endOf,
@@ -25,8 +19,14 @@ import {
   namesOf,
   type RunContext,
   type Scenario,
-} from '../../../shared/simulation/scenario/scenario.ts';
-import { type Layout, wrapLine } from '../terminal/text.ts';
+} from '../../../shared/scenarios/scenario.ts';
+import {
+  describeDeclinedSwitch,
+  describeJitter,
+  listExpectations,
+  type ReportParts,
+} from '../../../shared/simulation/report/report.ts';
+import { type Layout, wrapLine } from '../../common/cli/text.ts';
 import { formatProblems, listOutlooks, summariseHeld } from '../terminal/verdicts.ts';
 import { isAboutClocks } from './clock-lines.ts';
 import type { EventLines } from './event-lines.ts';

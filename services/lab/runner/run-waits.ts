@@ -2,7 +2,7 @@
 import type { NodeState } from '../../../shared/core/node-state.ts';
 import type { NodeId } from '../../../shared/core/protocol.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
-import type { Waits } from '../../../shared/monitor/frames/waits.ts';
+import type { Waits } from '../../../shared/monitor/facts/waits.ts';
 import { firstSetupOf, type RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
 import { findWaits } from '../../../shared/monitor/lock/find-waits.ts';
 import {
@@ -15,7 +15,7 @@ import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { countsAsActive } from '../../../shared/runtime/faults/active-link-faults.ts';
 import { expandTimeline } from '../../../shared/runtime/faults/intervals.ts';
 import { isLinkFault } from '../../../shared/runtime/faults/types.ts';
-import { endOf, type RunStart } from '../../../shared/simulation/scenario/scenario.ts';
+import { endOf, type RunStart } from '../../../shared/scenarios/scenario.ts';
 
 /** The waits at the end of `run`, up to which the journal is written. `undefined` if there is no lock. */
 export function findLastWaits(run: RunStart, journal: RunJournal): Waits | undefined {

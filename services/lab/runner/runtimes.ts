@@ -1,9 +1,9 @@
 /** Starts a scenario's cluster in a real runtime: as processes on loopback, or in containers. */
 
 import type { Duration } from '../../../shared/core/time.ts';
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { formatDrift, type LabNode } from '../launcher/cluster.ts';
-import { definedVariables, type Environment } from '../launcher/environment.ts';
+import type { Scenario } from '../../../shared/scenarios/scenario.ts';
+import { formatDrift, type LabNode } from '../../launcher/cluster.ts';
+import { definedVariables, type Environment } from '../../launcher/environment.ts';
 import { assignServices } from './compose-services.ts';
 import { nodesEnvironment, sharedEnvironment } from './environment.ts';
 import { type RealCluster, startContainers, startProcesses } from './real-cluster.ts';

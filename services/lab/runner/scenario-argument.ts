@@ -1,9 +1,9 @@
 /** Resolves a command-line argument to a scenario: a built-in one, or a file. */
 import { existsSync } from 'node:fs';
 import { matchName } from '../../../shared/core/text/names.ts';
-import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { oneOf } from '../options.ts';
+import { scenarios } from '../../../shared/scenarios/catalog/index.ts';
+import type { Scenario } from '../../../shared/scenarios/scenario.ts';
+import { oneOf } from '../../common/cli/options.ts';
 import { readScenarioFile } from './scenario-source.ts';
 
 const names = scenarios.map(({ name }) => name);

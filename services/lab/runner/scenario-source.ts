@@ -1,8 +1,8 @@
 /** Reads a scenario file from disk. */
-import { maxScenarioBytes, readScenarioSource } from '../../../shared/simulation/scenario/file/source.ts';
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { reasonOf, usageFailure } from '../failure.ts';
-import { readStart } from '../input.ts';
+import { maxScenarioBytes, readScenarioSource } from '../../../shared/scenarios/file/source.ts';
+import type { Scenario } from '../../../shared/scenarios/scenario.ts';
+import { reasonOf, usageFailure } from '../../common/cli/failure.ts';
+import { readStart } from '../../common/user-files/input.ts';
 
 /** Throws a usage failure that lists the mistakes, one on each line. */
 export function readScenarioFile(path: string): Scenario {

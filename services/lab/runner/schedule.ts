@@ -11,7 +11,7 @@ import { type Duration, minus } from '../../../shared/core/time.ts';
 import { isProcessCommand } from '../../../shared/monitor/commands/process-commands.ts';
 import { expandTimeline, nodeOf, type TimelineInterval } from '../../../shared/runtime/faults/intervals.ts';
 import { takesDown } from '../../../shared/runtime/faults/overlap.ts';
-import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
+import type { TimelineEntry } from '../../../shared/scenarios/scenario.ts';
 
 type Interval = TimelineInterval<TimelineEntry>;
 

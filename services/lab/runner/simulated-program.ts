@@ -3,11 +3,11 @@
 import { printable, printableLines } from '../../../shared/core/text/printable.ts';
 import type { Duration, TrueTime } from '../../../shared/core/time.ts';
 import { ProgramError } from '../../../shared/runtime/program/process.ts';
-import { namesOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { namesOf, type Scenario } from '../../../shared/scenarios/scenario.ts';
 import { createProgramMembers, type ProgramStep } from '../../../shared/simulation/simulator/run-program.ts';
 import { createScenarioSimulator, type SimulatorOptions } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { StartFailure } from '../../common/cli/failure.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';
-import { StartFailure } from '../failure.ts';
 import type { OwnProgram } from './runtimes.ts';
 import { refuseLargeRun, runWholeInstants } from './simulated.ts';
 

@@ -1,15 +1,15 @@
 /** Runs a scenario in the simulator, and rejects a run that would exhaust the memory or take too many steps. */
 import { getHeapStatistics } from 'node:v8';
 import { type Duration, elapsed, none, type TrueTime } from '../../../shared/core/time.ts';
-import { estimateRunSize } from '../../../shared/simulation/scenario/file/size.ts';
-import type { RunContext, Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { estimateRunSize } from '../../../shared/scenarios/file/size.ts';
+import type { RunContext, Scenario } from '../../../shared/scenarios/scenario.ts';
 import {
   createScenarioSimulator,
   labSheetEpoch,
   type SimulatorOptions,
 } from '../../../shared/simulation/simulator/run-scenario.ts';
 import type { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
-import { type Failure, usageFailure } from '../failure.ts';
+import { type Failure, usageFailure } from '../../common/cli/failure.ts';
 
 export interface Limits {
   readonly heapBytes: number;

@@ -3,8 +3,8 @@
 import { describeDuration, describeSigned, formatElapsed } from '../../../shared/core/text/duration.ts';
 import { formatAll, formatTimes, pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
-import type { Change, Episode } from '../../../shared/monitor/journal/episodes.ts';
-import type { Journal } from '../../../shared/monitor/journal/journal.ts';
+import type { Change, Episode } from '../../../shared/monitor/facts/episodes.ts';
+import type { Journal } from '../../../shared/monitor/facts/journal.ts';
 import { describeChangeInFull } from '../../../shared/monitor/sentences/changes.ts';
 import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { isRunning } from '../../../shared/monitor/steps/election/diagram.ts';
@@ -16,14 +16,9 @@ import { nodeOf } from '../../../shared/runtime/faults/intervals.ts';
 import { suspends, takesDown } from '../../../shared/runtime/faults/overlap.ts';
 import { isLinkFault } from '../../../shared/runtime/faults/types.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
-import {
-  endOf,
-  type RunStart,
-  type Scenario,
-  type TimelineEntry,
-} from '../../../shared/simulation/scenario/scenario.ts';
-import { formatAction } from '../../../shared/simulation/scenario/text.ts';
-import { wrapLine } from '../terminal/text.ts';
+import { endOf, type RunStart, type Scenario, type TimelineEntry } from '../../../shared/scenarios/scenario.ts';
+import { formatAction } from '../../../shared/scenarios/text.ts';
+import { wrapLine } from '../../common/cli/text.ts';
 import { isAboutClocks } from './clock-lines.ts';
 import type { EventLines, Line } from './event-lines.ts';
 

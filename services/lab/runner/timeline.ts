@@ -16,8 +16,8 @@ import {
 } from '../../../shared/monitor/commands/process-commands.ts';
 import type { Result } from '../../../shared/monitor/commands/results.ts';
 import { nodeOf } from '../../../shared/runtime/faults/intervals.ts';
-import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
-import { commandOf } from '../../../shared/simulation/scenario/text.ts';
+import type { TimelineEntry } from '../../../shared/scenarios/scenario.ts';
+import { commandOf } from '../../../shared/scenarios/text.ts';
 import { trueNow } from '../../common/clock.ts';
 import { type ConsoleEndpoint, fetchState, sendCommand } from '../client/console-client.ts';
 import { waitForResult } from '../client/wait.ts';

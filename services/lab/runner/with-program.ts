@@ -5,8 +5,8 @@
 
 import { type ProgramPart, replaceableParts } from '../../../shared/core/program.ts';
 import { workloadsOf } from '../../../shared/runtime/program/member.ts';
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { usageFailure } from '../failure.ts';
+import type { Scenario } from '../../../shared/scenarios/scenario.ts';
+import { usageFailure } from '../../common/cli/failure.ts';
 
 export type ProgramFlags = Readonly<Partial<Record<ProgramPart, 'program'>>> & {
   readonly program?: string;

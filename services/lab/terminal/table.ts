@@ -17,7 +17,7 @@ import { explainWaits } from '../../../shared/monitor/sentences/waits.ts';
 import { judgeClocks } from '../../../shared/runtime/clock-agreement.ts';
 import { describeInFull, stoppedTitle } from '../../../shared/runtime/sentences/clock-agreement.ts';
 import { shownStatusOf, syncStatusWords } from '../../../shared/runtime/sentences/sync-status.ts';
-import { type Layout, type Paint, type Style, wrapLine } from './text.ts';
+import { type Layout, type Paint, type Style, wrapLine } from '../../common/cli/text.ts';
 import { formatProblems, styleOfVerdict, summariseHeld } from './verdicts.ts';
 
 export const plain: Paint = (_, text) => text;

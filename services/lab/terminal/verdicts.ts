@@ -5,7 +5,7 @@ import { describeVerdict, nameCauses, type Verdict, type VerdictKind } from '../
 import { describeAge } from '../../../shared/core/text/duration.ts';
 import { pluralise } from '../../../shared/core/text/plural.ts';
 import { printable } from '../../../shared/core/text/printable.ts';
-import { type Layout, type Style, wrapLine } from './text.ts';
+import { type Layout, type Style, wrapLine } from '../../common/cli/text.ts';
 
 export const styleOfVerdict: Readonly<Record<VerdictKind, Style>> = {
   holds: 'green',

@@ -1,11 +1,11 @@
 /** `lockstep status --watch`: shows the state again twice a second. */
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { Failure } from '../../common/cli/failure.ts';
+import { exitWhenInterrupted } from '../../common/cli/interrupts.ts';
+import { isInteractive } from '../../common/cli/terminal.ts';
+import type { Layout } from '../../common/cli/text.ts';
 import { type ConsoleEndpoint, ConsoleTimeout, fetchState } from '../client/console-client.ts';
-import { Failure } from '../failure.ts';
-import { exitWhenInterrupted } from '../interrupts.ts';
 import { createScreen } from './screen.ts';
-import { isInteractive } from './terminal.ts';
-import type { Layout } from './text.ts';
 
 const refreshIntervalMs = 500;
 

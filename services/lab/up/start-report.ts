@@ -1,12 +1,12 @@
 /** What `lockstep up` prints once its cluster is ready. */
 import { describeDuration } from '../../../shared/core/text/duration.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { adaptCommands } from '../../common/cli/invocation.ts';
 import { formatLeaderLine, formatSuggestion, formatUrlLines, webUiUrl } from '../../console/report.ts';
+import { portOf } from '../../launcher/environment.ts';
+import type { Launcher } from '../../launcher/launcher.ts';
+import { loopback } from '../../launcher/ports.ts';
 import { fetchState } from '../client/console-client.ts';
-import { adaptCommands } from '../invocation.ts';
-import { portOf } from '../launcher/environment.ts';
-import type { Launcher } from '../launcher/launcher.ts';
-import { loopback } from '../launcher/ports.ts';
 
 export async function formatStartReport(
   launcher: Launcher,

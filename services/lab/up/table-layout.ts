@@ -3,10 +3,10 @@
  * the members, and the rest.
  */
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { type Layout, wrapLine } from '../../common/cli/text.ts';
 import { type ClusterUrls, formatUrlLines, webUiUrl } from '../../console/report.ts';
-import { shortcutLines } from '../terminal/keyboard.ts';
 import { countEssentialRows, formatStatus, formatStatusTable } from '../terminal/table.ts';
-import { type Layout, wrapLine } from '../terminal/text.ts';
+import { shortcutLines } from './keyboard.ts';
 
 export interface WindowContent {
   readonly urls: ClusterUrls;

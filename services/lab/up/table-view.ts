@@ -1,10 +1,10 @@
 /** The output of `lockstep up` on a terminal: a live table, the latest messages, and the line that the user types. */
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { coloured, wrapForTerminal, wrapLine } from '../../common/cli/text.ts';
 import type { ClusterUrls } from '../../console/report.ts';
-import { bindKeyboard } from '../terminal/keyboard.ts';
 import { TerminalOutput } from '../terminal/output.ts';
 import { createScreen } from '../terminal/screen.ts';
-import { coloured, wrapForTerminal, wrapLine } from '../terminal/text.ts';
+import { bindKeyboard } from './keyboard.ts';
 import { formatStartReport, suggestFirstCommand } from './start-report.ts';
 import { formatWindow } from './table-layout.ts';
 import type { View } from './view.ts';

@@ -1,10 +1,10 @@
 /** What `lockstep up` shows of its cluster, and when. */
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { adaptCommands } from '../../common/cli/invocation.ts';
 import { formatProgramFailures } from '../../common/program-failure.ts';
+import type { Launcher } from '../../launcher/launcher.ts';
 import { fetchState } from '../client/console-client.ts';
 import { fetchFirstRound, hasFinishedRound } from '../client/first-round.ts';
-import { adaptCommands } from '../invocation.ts';
-import type { Launcher } from '../launcher/launcher.ts';
 
 const refreshIntervalMs = 500;
 

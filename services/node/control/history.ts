@@ -5,8 +5,8 @@
  */
 
 import { LineBuffer, type LinePage } from '../../../shared/core/text/line-buffer.ts';
+import { HistorySummary } from '../../../shared/histories/replay/history-summary.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
-import { HistorySummary } from '../../../shared/simulation/replay/history-summary.ts';
 
 /** About ten minutes of a typical cluster's events, which is more than a console requests when it connects late. */
 const maxRetainedCharacters = 4 * 1024 * 1024;

@@ -1,7 +1,7 @@
 /** Lessons on Berkeley's algorithm: one round, a clock that jumps, and a frozen clock. */
 
+import type { Decision } from '../../../shared/monitor/facts/episodes.ts';
 import { decisionsIn } from '../../../shared/monitor/journal/corrections.ts';
-import type { Decision } from '../../../shared/monitor/journal/episodes.ts';
 import type { LessonNode, OffsetPicture } from '../../../shared/monitor/steps/pictures.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { freezeCommand, stepCommand, thawCommand } from '../data/control/commands.ts';

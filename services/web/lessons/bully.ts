@@ -4,7 +4,7 @@
  */
 
 import type { Purpose } from '../../../shared/core/descriptor.ts';
-import type { Election, RecordedMessage as Message } from '../../../shared/monitor/journal/episodes.ts';
+import type { Election, RecordedMessage as Message } from '../../../shared/monitor/facts/episodes.ts';
 import { arrivalOf } from '../../../shared/monitor/journal/messages.ts';
 import { purposeOf } from '../../../shared/monitor/sentences/algorithms.ts';
 import { arrowOf } from '../../../shared/monitor/steps/arrows.ts';

@@ -3,6 +3,7 @@
  * it.
  */
 
+import type { Bar } from '../../../shared/diagrams/types.ts';
 import type { ConsoleEvent, ConsoleEventOf, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { arrivalOf } from '../../../shared/monitor/journal/messages.ts';
 import { describeRule, findAlgorithm, purposeOf, titleOf } from '../../../shared/monitor/sentences/algorithms.ts';
@@ -19,7 +20,6 @@ import {
   type Picture,
   withoutNames,
 } from '../../../shared/monitor/steps/pictures.ts';
-import type { Bar } from '../../../shared/simulation/diagram/types.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { electCommand, partitionCommand, pauseCommand, switchCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';

@@ -6,9 +6,9 @@
 
 import type { Purpose } from '../../../shared/core/descriptor.ts';
 import { formatAll } from '../../../shared/core/text/plural.ts';
+import type { Decision, Election } from '../../../shared/monitor/facts/episodes.ts';
 import type { ConsoleEvent, ConsoleEventOf, SetupView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { correctionOf } from '../../../shared/monitor/journal/corrections.ts';
-import type { Decision, Election } from '../../../shared/monitor/journal/episodes.ts';
 import { findAlgorithm, purposeOf, senderOf } from '../../../shared/monitor/sentences/algorithms.ts';
 import { formatterFor } from '../../../shared/monitor/sentences/arithmetic.ts';
 import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';

@@ -1,5 +1,6 @@
 /** Lessons on mutual exclusion: all nodes request the lock at once, and a holder outlasts its lease. */
 
+import type { Bar } from '../../../shared/diagrams/types.ts';
 import type { ConsoleEvent, ConsoleEventOf } from '../../../shared/monitor/frames/live-frames.ts';
 import { arrivalOf } from '../../../shared/monitor/journal/messages.ts';
 import { purposeOf } from '../../../shared/monitor/sentences/algorithms.ts';
@@ -15,7 +16,6 @@ import {
   startingWith,
   withoutIds,
 } from '../../../shared/monitor/steps/pictures.ts';
-import type { Bar } from '../../../shared/simulation/diagram/types.ts';
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { enterCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';

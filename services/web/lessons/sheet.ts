@@ -2,9 +2,10 @@
  * Writes the sheet of a lesson as HTML to print: questions for students, and a page with the key. The
  * predictions, their pictures and their answers are those of the run that was just played.
  */
+
+import { element, escapeXml } from '../../../shared/diagrams/markup.ts';
+import { lightPalette } from '../../../shared/diagrams/palette.ts';
 import type { Picture } from '../../../shared/monitor/steps/pictures.ts';
-import { element, escapeXml } from '../../../shared/simulation/diagram/markup.ts';
-import { lightPalette } from '../../../shared/simulation/diagram/palette.ts';
 import { discussions, type Mistake } from './discussions.ts';
 import type { Lesson, Step } from './lesson.ts';
 

@@ -30,7 +30,7 @@ export const viewDefinitions: Readonly<Record<View, { readonly title: string; re
     title: 'Exercises',
     Content: lazy(async () => (await import('../views/exercises/exercises.tsx')).Exercises),
   },
-  code: { title: 'Code', Content: lazy(async () => (await import('../views/editor/code-view.tsx')).CodeView) },
+  code: { title: 'Code', Content: lazy(async () => (await import('../views/code/code-view.tsx')).CodeView) },
 };
 
 export function waitingText(): string {

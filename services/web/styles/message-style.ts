@@ -2,8 +2,8 @@
 
 import type { Purpose } from '../../../shared/core/descriptor.ts';
 import { programFamilyOf } from '../../../shared/core/message-names.ts';
+import { familyLines } from '../../../shared/diagrams/palette.ts';
 import { purposeOf, senderOf } from '../../../shared/monitor/sentences/algorithms.ts';
-import { familyLines } from '../../../shared/simulation/diagram/palette.ts';
 
 export const families = ['clock', 'election', 'lock', 'ledger'] as const;
 export type Family = (typeof families)[number];

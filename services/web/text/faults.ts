@@ -1,7 +1,7 @@
 /** Short descriptions of active faults. */
 
 import type { FaultView } from '../../../shared/monitor/frames/live-frames.ts';
-import { shortenDurations } from '../../../shared/simulation/scenario/text.ts';
+import { shortenDurations } from '../../../shared/scenarios/text.ts';
 
 /**
  * For example `mit down`, `cut off: sols, master` or `delay kmc/mit constant:50ms`. For a partition, the text names

@@ -24,7 +24,7 @@ import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { handlingTime } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
 import type { AverageSettings, CountedClocks } from './counted-clocks.ts';
 import type { MinorityCheck } from './minority.ts';

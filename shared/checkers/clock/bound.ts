@@ -19,7 +19,7 @@ import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers, Handler } from '../invariant-checker.ts';
 import { promisedSlew } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import type { Verdict } from '../verdict.ts';
 import { summariseBound, type Tally } from './tally.ts';
 

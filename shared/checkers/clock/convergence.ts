@@ -27,7 +27,7 @@ import type { Hosts } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { handlingTime, lagLimits, promisedLeaderSlew, promisedSlew } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import type { Verdict } from '../verdict.ts';
 import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
 import { type CorrectionWaits, recordUnexplained } from './correction-waits.ts';

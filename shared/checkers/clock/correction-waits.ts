@@ -16,7 +16,7 @@ import type { BrokenAssumption } from '../broken-assumptions.ts';
 import type { Findings, Violation } from '../findings.ts';
 import type { EventHandlers, Handler } from '../invariant-checker.ts';
 import { clockCheckInterval, minPeriod, overduePeriods, silentPeriods } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import { observerAssumptions } from '../verdict.ts';
 import { onCorrection, type SegmentsByNode } from './bound.ts';
 import { trackRefusals } from './refusals.ts';

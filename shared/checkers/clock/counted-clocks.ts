@@ -14,7 +14,7 @@ import { type Duration, mean, microseconds, none } from '../../core/time.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { roundingUs } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import { onCorrection } from './bound.ts';
 
 /** Berkeley's tolerance, which grows when the coordinator switches to a longer period. */

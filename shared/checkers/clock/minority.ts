@@ -11,7 +11,7 @@ import { type Duration, longest, minus, none, sum } from '../../core/time.ts';
 import type { EventOf } from '../../runtime/history.ts';
 import { targetErrorAt } from '../../runtime/oracle.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import type { SegmentsByNode } from './bound.ts';
 import type { CountedClocks, GammaOf } from './counted-clocks.ts';
 

@@ -10,7 +10,7 @@ import type { BrokenAssumption } from '../broken-assumptions.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { roundingUs, steppedCorrections } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import { type Correction, onCorrection, type SegmentsByNode } from './bound.ts';
 import { summariseMonotonic, type Tally } from './tally.ts';
 

@@ -12,7 +12,7 @@ import type { BrokenAssumption } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import type { Verdict } from '../verdict.ts';
 import { onCorrection } from './bound.ts';
 import { type CorrectionWaits, recordUnexplained } from './correction-waits.ts';

@@ -18,7 +18,7 @@ import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import { targetErrorAt } from '../../runtime/oracle.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import type { SegmentsByNode } from './bound.ts';
 
 /**

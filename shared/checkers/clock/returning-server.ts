@@ -14,7 +14,7 @@ import type { Findings } from '../findings.ts';
 import type { Hosts } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import type { SegmentEvent, SegmentsByNode } from './bound.ts';
 import type { CorrectionWaits } from './correction-waits.ts';
 import type { GammaOf } from './counted-clocks.ts';

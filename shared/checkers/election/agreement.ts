@@ -26,7 +26,7 @@ import { forever } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { maxElectionsPerMinute } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import type { Verdict } from '../verdict.ts';
 import { findLostMajority } from './lost-majority.ts';
 

@@ -4,7 +4,7 @@ import { majority } from '../../algorithms/elections/safe-bully/votes.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { TrueTime } from '../../core/time.ts';
 import type { BrokenAssumption } from '../broken-assumptions.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 
 interface LostMajority {
   /** The fault that keeps the node from the most peers. */

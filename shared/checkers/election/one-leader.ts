@@ -11,7 +11,7 @@ import { type Duration, elapsed, later, longest, none, type TrueTime } from '../
 import type { HistoryEvent } from '../../runtime/history.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 
 export function oneLeader(observer: Observer, safety: readonly Assumption[], settle: () => Duration): InvariantChecker {
   const { cluster } = observer;

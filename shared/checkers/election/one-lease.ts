@@ -14,7 +14,7 @@ import { later, microseconds, type TrueTime } from '../../core/time.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import { pastViolations } from '../verdict.ts';
 import { commandTermOf, isCommandKind } from './terms.ts';
 

@@ -15,7 +15,7 @@ import type { TrueTime } from '../../core/time.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { maxInFlight } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 
 /** A message, as the descriptor of its algorithm explains it. */
 interface IdentifiedMessage extends RingIdentity {

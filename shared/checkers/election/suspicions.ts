@@ -14,7 +14,7 @@ import type { Violation } from '../findings.ts';
 import { detectorAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { maxSilentIntervals } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 
 /** A node's opinion is wrong if it suspects a running peer, or does not suspect a crashed one. */
 interface WrongOpinion {

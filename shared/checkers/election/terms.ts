@@ -13,7 +13,7 @@ import { formatTimes, pluralise } from '../../core/text/plural.ts';
 import type { Elected } from '../../runtime/cluster-state.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 
 type Accepted = EventOf<'election.elected' | 'election.granted'>;
 

@@ -22,7 +22,7 @@ import { Copies } from '../copies.ts';
 import type { Period } from '../faults.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { maxElectionEvents } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import type { Verdict } from '../verdict.ts';
 import {
   addToSeries,

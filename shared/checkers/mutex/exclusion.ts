@@ -24,7 +24,7 @@ import type { Violation } from '../findings.ts';
 import { assumptionsOf, switchAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { maxLeaderships } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import { hiddenHolderCause, type TokenTracker } from './tokens.ts';
 
 interface Section {

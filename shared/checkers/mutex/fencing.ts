@@ -17,7 +17,7 @@ import type { EventOf } from '../../runtime/history.ts';
 import type { Findings, Violation } from '../findings.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { maxRefusalsWithLoss } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import type { Verdict } from '../verdict.ts';
 import { isWriteOf } from './run.ts';
 

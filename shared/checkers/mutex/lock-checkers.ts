@@ -6,7 +6,7 @@ import type { MutexConfig } from '../../algorithms/locks/config.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { Duration, TrueTime } from '../../core/time.ts';
 import { combineCheckers, routeTo } from '../invariant-checker.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import { pastViolations } from '../verdict.ts';
 import { checkBypass } from './bypass.ts';
 import { checkMessageCost } from './cost.ts';

@@ -17,7 +17,7 @@ import type { Requested } from '../../runtime/cluster-state.ts';
 import type { Violation } from '../findings.ts';
 import { assumptionsOf, waitAssumptionsOf } from '../invariant-assumptions.ts';
 import { detectionHeartbeats, messagesPerMember, waitCheckInterval } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import type { UncheckedWait } from './active-locks.ts';
 import { type LockChecker, type LockRun, maxQueueTimeOf } from './run.ts';
 import type { TokenTracker } from './tokens.ts';

@@ -11,7 +11,7 @@ import type { EventOf } from '../../runtime/history.ts';
 import { needsLeader } from '../invariant-assumptions.ts';
 import type { EventHandlers, InvariantChecker } from '../invariant-checker.ts';
 import { maxRounds } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 
 /** A key for the critical section that an entry or a ledger write belongs to. */
 export const sectionKey = (event: Entered | EventOf<'mutex.written' | 'ledger.accepted' | 'ledger.refused'>): string =>

@@ -14,7 +14,7 @@ import type { Cause } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { maxReportDelay } from '../limits.ts';
-import type { Observer } from '../observer.ts';
+import type { Observer } from '../observer/observer.ts';
 import type { ExclusionChecker } from './exclusion.ts';
 import { sectionKey } from './run.ts';
 

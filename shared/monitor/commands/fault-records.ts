@@ -14,7 +14,7 @@ import {
   undoActionOf,
   withoutDuration,
 } from '../../runtime/faults/types.ts';
-import { commandOf } from '../../simulation/scenario/text.ts';
+import { commandOf } from '../../scenarios/text.ts';
 import { isNth } from '../frames/fault-view.ts';
 import type { Monitor } from '../monitor.ts';
 

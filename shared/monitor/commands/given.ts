@@ -1,4 +1,4 @@
-import type { GivenCommand } from '../frames/records.ts';
+import type { GivenCommand } from '../facts/records.ts';
 import type { Monitor } from '../monitor.ts';
 
 /**

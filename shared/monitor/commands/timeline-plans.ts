@@ -7,10 +7,10 @@
 import { matchName, type NamedNode } from '../../core/text/names.ts';
 import type { Duration } from '../../core/time.ts';
 import { nemesisKinds } from '../../runtime/faults/nemesis.ts';
-import { type FaultPlan, parseClusterCommand } from '../../simulation/scenario/command-parser.ts';
-import { extraArgumentError } from '../../simulation/scenario/fault-commands.ts';
-import { isClusterRequest, type Scenario, type TimelineEntry } from '../../simulation/scenario/scenario.ts';
-import { defaultPlanDuration, planFaults } from '../../simulation/scenario/timeline.ts';
+import { type FaultPlan, parseClusterCommand } from '../../scenarios/command-parser.ts';
+import { extraArgumentError } from '../../scenarios/fault-commands.ts';
+import { isClusterRequest, type Scenario, type TimelineEntry } from '../../scenarios/scenario.ts';
+import { defaultPlanDuration, planFaults } from '../../scenarios/timeline.ts';
 import type { Monitor } from '../monitor.ts';
 
 export const timelineCommands = ['nemesis', 'profile', 'scenario', 'calm'] as const;

@@ -5,8 +5,8 @@
 
 import { isSilent } from '../../core/node-state.ts';
 import { compareTerms, parseTerm } from '../../core/protocol.ts';
+import { absentNodesOf, waitsFor } from '../facts/waits.ts';
 import type { NodeView, StateView } from './live-frames.ts';
-import { absentNodesOf, waitsFor } from './waits.ts';
 
 /** Whether the node believes that it is the leader. In a partitioned network, several nodes may. */
 export const isLeading = (node: NodeView | undefined): boolean => node?.up === true && node.leader === node.name;

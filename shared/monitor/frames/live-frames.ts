@@ -13,19 +13,19 @@ import type { Algorithm, Mode } from '../../algorithms/elections/config.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import type { NodeState } from '../../core/node-state.ts';
 import type { WallClock } from '../../core/wall-clock.ts';
+import type { SavedBars } from '../../diagrams/bars.ts';
+import type { RunInfo } from '../../histories/file/run-record.ts';
 import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import type { ClockRecord } from '../../runtime/clock-record.ts';
 import type { MessageCount } from '../../runtime/history.ts';
 import type { Choice, Role } from '../../runtime/node/node.ts';
 import type { Slew } from '../../runtime/oracle.ts';
 import type { LockStructure } from '../../runtime/view.ts';
-import type { SavedBars } from '../../simulation/diagram/bars.ts';
-import type { RunInfo } from '../../simulation/formats/run-record.ts';
-import type { JournalUpdate } from '../journal/journal.ts';
+import type { JournalUpdate } from '../facts/journal.ts';
+import type { ConsoleEvent, ConsoleEventOf, SetupView } from '../facts/records.ts';
+import type { Waits } from '../facts/waits.ts';
 import type { FaultView } from './fault-view.ts';
-import type { ConsoleEvent, ConsoleEventOf, SetupView } from './records.ts';
 import type { Orchestrator } from './shell-commands.ts';
-import type { Waits } from './waits.ts';
 
 /** `catching-up`: the node has a good estimate of its offset, but the offset is still large. */
 export type SyncStatus = Status | 'catching-up';
@@ -374,7 +374,7 @@ export interface MessagesFrame extends Frame<'messages'> {
   /** All messages sent before this true time have been reported. Only their outcomes can still change. */
   readonly uptoUs: number;
   readonly kinds: readonly string[];
-  /** Seven integers for each message: see `shared/monitor/frames/message-outcomes.ts`. */
+  /** Seven integers for each message: see `shared/monitor/facts/message-outcomes.ts`. */
   readonly rows: readonly number[];
   /** The number of messages that were too many to report. */
   readonly omitted: number;

@@ -1,7 +1,7 @@
 /** The responses of `GET /api/runs` and `GET /api/journal`. */
 
 import type { WallClock } from '../../core/wall-clock.ts';
-import { Journal, type JournalUpdate } from '../journal/journal.ts';
+import { Journal, type JournalUpdate } from '../facts/journal.ts';
 import type { HelloFrame, RuntimeName, SetupView } from './live-frames.ts';
 
 export interface RunSummary {

@@ -2,8 +2,8 @@
 
 import { isSilent, type NodeState } from '../../core/node-state.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
-import type { CommandNote } from '../frames/records.ts';
-import { type Change, givenUsOf } from './episodes.ts';
+import { type Change, givenUsOf } from '../facts/episodes.ts';
+import type { CommandNote } from '../facts/records.ts';
 
 type Kinds = readonly Change['kind'][];
 

@@ -5,9 +5,9 @@ import type { NodeId } from '../../core/protocol.ts';
 import type { TrueTime } from '../../core/time.ts';
 import { stateOf } from '../../runtime/cluster-state.ts';
 import { type EventOf, type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
-import { type CommandNote, type ConsoleEvent, type ConsoleEventOf, toRecord } from '../frames/records.ts';
+import { type Change, givenUsOf } from '../facts/episodes.ts';
+import { type CommandNote, type ConsoleEvent, type ConsoleEventOf, toRecord } from '../facts/records.ts';
 import { AwaitedEffects, effectsOf } from './awaited-effects.ts';
-import { type Change, givenUsOf } from './episodes.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';
 
 /** The nodes of a busy machine start this far apart. */

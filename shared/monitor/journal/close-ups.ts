@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/protocol.ts';
 import type { TrueTime } from '../../core/time.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import { type ClockSegment, errorAt } from '../../runtime/oracle.ts';
-import type { CloseUp, Corner } from './episodes.ts';
+import type { CloseUp, Corner } from '../facts/episodes.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';
 
 const periodsPerCloseUp = 3;

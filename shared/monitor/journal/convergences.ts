@@ -7,8 +7,6 @@ import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import { type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
 import { isStopped } from '../../runtime/node/setup.ts';
 import { type ClockSegment, errorAt, targetErrorAt } from '../../runtime/oracle.ts';
-import { toRecord } from '../frames/records.ts';
-import { correctionOf, decisionsIn, hasFailed, isLargeAdjustment, lookBackOf, movedUsOf } from './corrections.ts';
 import {
   type Change,
   type ClockSample,
@@ -16,7 +14,9 @@ import {
   type Convergence,
   type Correction,
   syncSwitchOf,
-} from './episodes.ts';
+} from '../facts/episodes.ts';
+import { toRecord } from '../facts/records.ts';
+import { correctionOf, decisionsIn, hasFailed, isLargeAdjustment, lookBackOf, movedUsOf } from './corrections.ts';
 import { messagesIn } from './messages.ts';
 import { absencesBetween } from './periods.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';

@@ -5,13 +5,13 @@
 
 import { minInSyncUs } from '../../core/correction-policy.ts';
 import { programFamilyOf } from '../../core/message-names.ts';
+import { sameStepUs } from '../../diagrams/in-order.ts';
 import type { ClockLimits } from '../../runtime/clock-limits.ts';
-import { sameStepUs } from '../../simulation/diagram/in-order.ts';
-import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
-import type { Answer, Correction, Decision, RecordedMessage } from './episodes.ts';
+import type { Answer, Correction, Decision, RecordedMessage } from '../facts/episodes.ts';
+import type { ConsoleEvent, ConsoleEventOf } from '../facts/records.ts';
+import { roundsIn } from '../facts/rounds.ts';
 import { findFit } from './fits.ts';
 import { arrivalOf } from './messages.ts';
-import { roundsIn } from './rounds.ts';
 
 type Sample = ConsoleEventOf<'cristian.sampled' | 'marzullo.sampled'>;
 type Comparison = ConsoleEventOf<'cristian.compared'>;

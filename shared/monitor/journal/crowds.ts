@@ -5,8 +5,8 @@
 
 import type { NodeId } from '../../core/protocol.ts';
 import { isMessageEvent } from '../../runtime/history.ts';
-import type { ConsoleEvent } from '../frames/records.ts';
-import type { Crowd, LockEntry } from './episodes.ts';
+import type { Crowd, LockEntry } from '../facts/episodes.ts';
+import type { ConsoleEvent } from '../facts/records.ts';
 import { entriesBetween, hasEnded, isSameEntry, never } from './lock-record.ts';
 import type { Draft, LockRecorder } from './lock-recorder.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';

@@ -4,8 +4,8 @@ import { maxDivergenceRate } from '../../algorithms/clocks/estimation/offset-bou
 import { maxExchanges } from '../../algorithms/clocks/estimation/track.ts';
 import { ppm } from '../../core/time.ts';
 import type { ClockLimits } from '../../runtime/clock-limits.ts';
-import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
-import type { Decision, Fit, RecordedMessage } from './episodes.ts';
+import type { Decision, Fit, RecordedMessage } from '../facts/episodes.ts';
+import type { ConsoleEvent, ConsoleEventOf } from '../facts/records.ts';
 import { arrivalOf } from './messages.ts';
 
 type Fitted = ConsoleEventOf<'clock.fitted'>;

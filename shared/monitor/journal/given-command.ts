@@ -3,9 +3,9 @@
 import type { NodeId } from '../../core/protocol.ts';
 import { linkFaultRecordOf } from '../../runtime/faults/link-event.ts';
 import { isLinkFault, type LinkFault, mapFaultNodes } from '../../runtime/faults/types.ts';
-import type { Action } from '../../simulation/scenario/scenario.ts';
-import { commandOf, shortenDurations } from '../../simulation/scenario/text.ts';
-import type { GivenCommand } from '../frames/records.ts';
+import type { Action } from '../../scenarios/scenario.ts';
+import { commandOf, shortenDurations } from '../../scenarios/text.ts';
+import type { GivenCommand } from '../facts/records.ts';
 
 type Nodes = readonly { readonly id: NodeId; readonly name: string }[];
 

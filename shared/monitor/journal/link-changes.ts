@@ -7,9 +7,9 @@
  */
 
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import { type CommandNote, type ConsoleEvent, toRecord } from '../frames/records.ts';
+import { type Change, type Cut, givenUsOf } from '../facts/episodes.ts';
+import { type CommandNote, type ConsoleEvent, toRecord } from '../facts/records.ts';
 import type { ChangeCutter } from './changes.ts';
-import { type Change, type Cut, givenUsOf } from './episodes.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';
 
 /** Most nodes record a command within this time. */

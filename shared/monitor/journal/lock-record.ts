@@ -1,9 +1,9 @@
 /** Reads what happened at the lock in a span of time. The journal's writer and the Lock view both use it. */
 
 import { isSilent } from '../../core/node-state.ts';
-import type { Bar, Bars } from '../../simulation/diagram/bars.ts';
-import type { ConsoleEvent } from '../frames/records.ts';
-import type { LockEntry, LockEpisode, LockRecord, LockStep, RecordedMessage, Span } from './episodes.ts';
+import type { Bar, Bars } from '../../diagrams/bars.ts';
+import type { LockEntry, LockEpisode, LockRecord, LockStep, RecordedMessage, Span } from '../facts/episodes.ts';
+import type { ConsoleEvent } from '../facts/records.ts';
 import { absencesBetween, leadersBetween, type MemberBars } from './periods.ts';
 
 /** Later than any time. Unlike infinity, JSON can carry it. */

@@ -4,11 +4,11 @@
  */
 
 import { programFamilyOf } from '../../core/message-names.ts';
+import { sameStepUs } from '../../diagrams/in-order.ts';
 import { type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
 import { Reclaims } from '../../runtime/sentences/reclaims.ts';
-import { sameStepUs } from '../../simulation/diagram/in-order.ts';
+import type { Change, LockEntry, LockEpisode, LockRecord, LockStep, Span } from '../facts/episodes.ts';
 import { purposeOf } from '../lock/facts.ts';
-import type { Change, LockEntry, LockEpisode, LockRecord, LockStep, Span } from './episodes.ts';
 import { cutRecord, entriesBetween, hasEnded, isSameEntry, type LockSource, never, recoveryOf } from './lock-record.ts';
 import { messagesIn } from './messages.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';

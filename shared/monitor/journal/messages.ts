@@ -1,9 +1,9 @@
 /** Pairs each send of a message with the event that records its outcome. */
 
 import { fullNameOf } from '../../core/message-names.ts';
+import { sameStepUs } from '../../diagrams/in-order.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
-import { sameStepUs } from '../../simulation/diagram/in-order.ts';
-import type { RecordedMessage } from './episodes.ts';
+import type { RecordedMessage } from '../facts/episodes.ts';
 
 type Message = { -readonly [K in keyof RecordedMessage]: RecordedMessage[K] };
 

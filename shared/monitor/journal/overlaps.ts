@@ -1,7 +1,7 @@
 /** Cuts out each time that two members hold the lock. Further overlaps before the next fault or switch are counted. */
 
 import type { HistoryEvent } from '../../runtime/history.ts';
-import type { Overlap } from './episodes.ts';
+import type { Overlap } from '../facts/episodes.ts';
 import { entriesBetween, hasEnded, isInside } from './lock-record.ts';
 import type { Draft, LockRecorder } from './lock-recorder.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';

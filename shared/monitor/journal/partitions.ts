@@ -1,8 +1,8 @@
 /** Cuts out each partition: the cut links, who led on each side, and how one leader remained. */
 
 import { type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
-import { toRecord } from '../frames/records.ts';
-import type { Change, Cut, Partition, PartitionOutline, Period } from './episodes.ts';
+import type { Change, Cut, Partition, PartitionOutline, Period } from '../facts/episodes.ts';
+import { toRecord } from '../facts/records.ts';
 import { absencesBetween, leadersBetween } from './periods.ts';
 import { type Cutter, presenceKinds, type RecentPast } from './recent-past.ts';
 

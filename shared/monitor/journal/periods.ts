@@ -1,7 +1,7 @@
 /** Reads the periods of an episode from the bars of a journal's writer, or from those of a page. */
 
-import type { Bar, Bars } from '../../simulation/diagram/bars.ts';
-import type { Absence, Period } from './episodes.ts';
+import type { Bar, Bars } from '../../diagrams/bars.ts';
+import type { Absence, Period } from '../facts/episodes.ts';
 
 export interface MemberBars {
   readonly members: readonly number[];

@@ -4,12 +4,12 @@ import type { NodeId } from '../../core/protocol.ts';
 import { type ClockLimits, type ConfiguredClocks, clockLimitsOf } from '../../runtime/clock-limits.ts';
 import { type ClusterState, stateOf } from '../../runtime/cluster-state.ts';
 import { type HistoryEvent, isNote } from '../../runtime/history.ts';
+import type { Change } from '../facts/episodes.ts';
+import { Journal } from '../facts/journal.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import { LockFacts, type LockSettings } from '../lock/facts.ts';
-import type { NodeRecord } from '../node-record.ts';
+import type { NodeRecord } from '../nodes/node-record.ts';
 import { ObservedBars } from '../past/observed-bars.ts';
-import type { Change } from './episodes.ts';
-import { Journal } from './journal.ts';
 
 export type JournalNode = Pick<NodeRecord, 'id' | 'name' | 'role'>;
 

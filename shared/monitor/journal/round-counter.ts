@@ -5,8 +5,8 @@
 
 import type { ClockLimits } from '../../runtime/clock-limits.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
+import type { RoundCount } from '../facts/episodes.ts';
 import { isLargeAdjustment } from './corrections.ts';
-import type { RoundCount } from './episodes.ts';
 
 const units: Partial<Record<HistoryEvent['kind'], RoundCount['unit']>> = {
   'berkeley.round-finished': 'round',

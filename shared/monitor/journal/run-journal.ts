@@ -8,10 +8,10 @@ import { stateOf } from '../../runtime/cluster-state.ts';
 import { type HistoryEvent, isCommandNote } from '../../runtime/history.ts';
 import { settingsOf } from '../../runtime/node/setup.ts';
 import { electionConfigOf, mutexConfigOf } from '../../runtime/tuning.ts';
-import { checkedClusterOf, configOf, type RunStart, type Scenario } from '../../simulation/scenario/scenario.ts';
+import { checkedClusterOf, configOf, type RunStart, type Scenario } from '../../scenarios/scenario.ts';
+import type { Journal } from '../facts/journal.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import { isAboutLock } from '../lock/facts.ts';
-import type { Journal } from './journal.ts';
 import { dueTimeOf, listTimelineNotes, type TimelineNote } from './timeline-notes.ts';
 import { JournalWriter } from './writer.ts';
 

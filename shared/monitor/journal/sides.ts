@@ -1,4 +1,4 @@
-import type { Cut } from './entries.ts';
+import type { Cut } from '../facts/entries.ts';
 
 export const isCutOff = (cuts: readonly Cut[], sender: number, receiver: number): boolean =>
   cuts.some(({ from, to }) => from === sender && (to.length === 0 || to.includes(receiver)));

@@ -4,10 +4,10 @@ import type { Duration } from '../../core/time.ts';
 import { clockLimitsOf } from '../../runtime/clock-limits.ts';
 import { type EventOf, endsRequest, type HistoryEvent } from '../../runtime/history.ts';
 import { choiceOf, isSameChoice } from '../../runtime/node/setup.ts';
-import type { SetupView } from '../frames/records.ts';
-import { toRecord } from '../frames/records.ts';
+import type { Switch } from '../facts/episodes.ts';
+import type { SetupView } from '../facts/records.ts';
+import { toRecord } from '../facts/records.ts';
 import type { ChangeCutter } from './changes.ts';
-import type { Switch } from './episodes.ts';
 import { absencesBetween } from './periods.ts';
 import type { Cutter, RecentPast } from './recent-past.ts';
 

@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/protocol.ts';
 import { expandTimeline, nodeOf } from '../../runtime/faults/intervals.ts';
 import { suspends, takesDown } from '../../runtime/faults/overlap.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
-import type { RunStart } from '../../simulation/scenario/scenario.ts';
+import type { RunStart } from '../../scenarios/scenario.ts';
 import { groupAt, toGivenCommand } from './given-command.ts';
 
 type PauseNote = { readonly node: NodeId; readonly trueUs: number } & (

@@ -10,11 +10,11 @@ import { lockNames, locks } from '../../algorithms/locks/index.ts';
 import { type TokenMessage, TokenTrail } from '../../algorithms/locks/token/token-trail.ts';
 import type { Purpose } from '../../core/descriptor.ts';
 import { type FencingToken, formatTerm, type NodeId } from '../../core/protocol.ts';
+import { leaderIn } from '../../histories/replay/inferred-events.ts';
 import { activitiesOf, initialClusterState, nextClusterState, type Process } from '../../runtime/cluster-state.ts';
 import { type ConfiguredLinks, listConfiguredFaults } from '../../runtime/faults/active-link-faults.ts';
 import type { LinkCommandName } from '../../runtime/faults/types.ts';
 import { type EventOf, type HistoryEvent, isMutexEvent } from '../../runtime/history.ts';
-import { leaderIn } from '../../simulation/replay/inferred-events.ts';
 
 /** What one process of a member has recorded. */
 export class MemberFacts implements MemberRecord {

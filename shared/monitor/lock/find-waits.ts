@@ -11,7 +11,7 @@ import type { NodeState } from '../../core/node-state.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { Duration } from '../../core/time.ts';
 import type { LinkCommandName } from '../../runtime/faults/types.ts';
-import { stallUs, type Waits } from '../frames/waits.ts';
+import { stallUs, type Waits } from '../facts/waits.ts';
 import { isGrant, type LockFacts, type MemberFacts } from './facts.ts';
 
 /** The cluster at the instant up to which the facts are known. */

@@ -6,9 +6,9 @@
 
 import type { Evidence } from '../../checkers/verdict.ts';
 import { Reclaims } from '../../runtime/sentences/reclaims.ts';
+import { toRecord } from '../facts/records.ts';
 import type { BacklogView, ConsoleEvent } from '../frames/live-frames.ts';
-import { toRecord } from '../frames/records.ts';
-import type { NodeRecord } from '../node-record.ts';
+import type { NodeRecord } from '../nodes/node-record.ts';
 import type { Snapshot } from '../snapshot.ts';
 import { isShown } from '../viewer-data.ts';
 import { ObservedBars } from './observed-bars.ts';

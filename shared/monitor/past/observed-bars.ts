@@ -4,10 +4,10 @@
  */
 
 import { termNumberOf } from '../../core/protocol.ts';
+import { Bars } from '../../diagrams/bars.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
-import { Bars } from '../../simulation/diagram/bars.ts';
-import type { ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
-import type { NodeRecord } from '../node-record.ts';
+import type { ConsoleEvent, ConsoleEventOf } from '../facts/records.ts';
+import type { NodeRecord } from '../nodes/node-record.ts';
 import { isShown } from '../viewer-data.ts';
 
 export class ObservedBars extends Bars {

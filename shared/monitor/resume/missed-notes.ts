@@ -5,9 +5,9 @@ import type { NodeId } from '../../core/protocol.ts';
 import type { TrueTime } from '../../core/time.ts';
 import { clusterStateOf, type Process } from '../../runtime/cluster-state.ts';
 import type { HistoryEvent, Note } from '../../runtime/history.ts';
-import { signOfLifeIn } from '../event-merger.ts';
-import { type CommandNote, toRecord } from '../frames/records.ts';
-import type { NodeRecord } from '../node-record.ts';
+import { type CommandNote, toRecord } from '../facts/records.ts';
+import { signOfLifeIn } from '../nodes/event-merger.ts';
+import type { NodeRecord } from '../nodes/node-record.ts';
 import type { StoredRun } from './stored-run.ts';
 
 export class MissedNotes {

@@ -13,13 +13,13 @@ import type { RecentElection } from '../../checkers/election/tracker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import { type HistoryEvent, isNote } from '../../runtime/history.ts';
-import type { SetupView } from '../frames/records.ts';
-import type { Journal } from '../journal/journal.ts';
+import type { Journal } from '../facts/journal.ts';
+import type { SetupView } from '../facts/records.ts';
+import { isInOutline, Outline, type Position } from '../journal/outline.ts';
 import type { JournalWriter } from '../journal/writer.ts';
-import type { NodeRecord } from '../node-record.ts';
+import type { NodeRecord } from '../nodes/node-record.ts';
 import { type ElectionSettings, MissedElections } from './missed-elections.ts';
 import { MissedNotes } from './missed-notes.ts';
-import { isInOutline, Outline, type Position } from './outline.ts';
 import { lastIdOf, Splice } from './splice.ts';
 import type { Progress, StoredRun } from './stored-run.ts';
 

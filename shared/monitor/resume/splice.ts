@@ -3,9 +3,9 @@
  * old one had, so a stored entry stays as it is, unless it goes on after the restart.
  */
 
-import type { Change, Convergence, Entry, Episode } from '../journal/episodes.ts';
-import type { Journal } from '../journal/journal.ts';
-import { JournalReader } from '../journal/reader.ts';
+import type { Change, Convergence, Entry, Episode } from '../facts/episodes.ts';
+import type { Journal } from '../facts/journal.ts';
+import { JournalReader } from '../facts/reader.ts';
 import type { StoredRun } from './stored-run.ts';
 
 /** Two consoles give an entry different numbers, but the same beginning. */

@@ -2,9 +2,9 @@
 
 import type { Verdict } from '../../checkers/verdict.ts';
 import type { NodeId } from '../../core/protocol.ts';
-import type { SetupView } from '../frames/records.ts';
-import type { Journal } from '../journal/journal.ts';
-import type { Outline } from './outline.ts';
+import type { Journal } from '../facts/journal.ts';
+import type { SetupView } from '../facts/records.ts';
+import type { Outline } from '../journal/outline.ts';
 
 export interface Progress {
   /** The journal has the history up to this time. */

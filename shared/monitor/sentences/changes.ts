@@ -3,10 +3,10 @@
 import type { NameOf } from '../../core/text/names.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import { switchedParts } from '../../runtime/sentences/events.ts';
-import { shortenDurations } from '../../simulation/scenario/text.ts';
-import type { CommandNote, ConsoleEvent, ConsoleEventOf } from '../frames/records.ts';
-import { type Change, type Cut, syncSwitchOf } from '../journal/episodes.ts';
-import type { Journal } from '../journal/journal.ts';
+import { shortenDurations } from '../../scenarios/text.ts';
+import { type Change, type Cut, syncSwitchOf } from '../facts/episodes.ts';
+import type { Journal } from '../facts/journal.ts';
+import type { CommandNote, ConsoleEvent, ConsoleEventOf } from '../facts/records.ts';
 import { sidesOf } from '../journal/sides.ts';
 import { titleOf } from './algorithms.ts';
 import { toWebSentence } from './events.ts';

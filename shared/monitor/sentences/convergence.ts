@@ -3,7 +3,7 @@
 import { formatElapsed } from '../../core/text/duration.ts';
 import type { NameOf } from '../../core/text/names.ts';
 import { formatAll, pluralise } from '../../core/text/plural.ts';
-import type { CloseUp, RoundCount } from '../journal/episodes.ts';
+import type { CloseUp, RoundCount } from '../facts/episodes.ts';
 import { titleOf } from './algorithms.ts';
 import { formatterFor } from './arithmetic.ts';
 import { formatOffset, formatTimeSpan, unbroken } from './format.ts';

@@ -3,7 +3,7 @@
 import type { Reason } from '../../core/reasons.ts';
 import { formatAll } from '../../core/text/plural.ts';
 import { describeReason } from '../../runtime/sentences/reasons.ts';
-import type { Change } from '../journal/episodes.ts';
+import type { Change } from '../facts/episodes.ts';
 import { describeChangeInFull } from './changes.ts';
 import { describeResult, type ElectionResult } from './election-result.ts';
 import { formatTimeSpan } from './format.ts';

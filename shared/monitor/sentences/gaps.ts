@@ -1,9 +1,9 @@
 /** Words what a run's journal lacks. */
 
 import { describeDuration } from '../../core/text/duration.ts';
+import type { HistoryFile } from '../../histories/file/history.ts';
 import { isCommandNote } from '../../runtime/history.ts';
-import type { HistoryFile } from '../../simulation/formats/history.ts';
-import type { Gap } from '../journal/journal.ts';
+import type { Gap } from '../facts/journal.ts';
 
 /** For a list of changes, so it has no full stop at its end. */
 export const describeGap = ({ fromUs, toUs }: Gap): string =>

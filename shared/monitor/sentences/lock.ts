@@ -3,7 +3,7 @@
 import { describeDuration } from '../../core/text/duration.ts';
 import type { NameOf } from '../../core/text/names.ts';
 import { formatAll, formatCount, pluralise } from '../../core/text/plural.ts';
-import type { Crash, LockStep } from '../journal/episodes.ts';
+import type { Crash, LockStep } from '../facts/episodes.ts';
 import { describeRule } from './algorithms.ts';
 import { sumMessages } from './election.ts';
 import { formatTimeSpan } from './format.ts';

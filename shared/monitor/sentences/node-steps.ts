@@ -2,7 +2,7 @@
 
 import type { NameOf } from '../../core/text/names.ts';
 import { formatAll, pluralise } from '../../core/text/plural.ts';
-import type { Arrow } from '../../simulation/diagram/types.ts';
+import type { Arrow } from '../../diagrams/types.ts';
 import { formatterFor } from './arithmetic.ts';
 import { formatTimeSpan } from './format.ts';
 import type { Ids, Wordings } from './wordings.ts';

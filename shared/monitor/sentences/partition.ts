@@ -2,7 +2,7 @@
 
 import type { NameOf } from '../../core/text/names.ts';
 import { formatAll } from '../../core/text/plural.ts';
-import type { Cut, Partition } from '../journal/episodes.ts';
+import type { Cut, Partition } from '../facts/episodes.ts';
 import { describeCuts } from './changes.ts';
 import { formatTimeSpan } from './format.ts';
 import type { Ids, Wordings } from './wordings.ts';

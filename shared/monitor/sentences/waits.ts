@@ -3,7 +3,7 @@ import type { NodeState } from '../../core/node-state.ts';
 import { describeDuration } from '../../core/text/duration.ts';
 import { formatAll, pluralise } from '../../core/text/plural.ts';
 import type { LinkCommandName } from '../../runtime/faults/types.ts';
-import { absentNodesOf, type ObstacleView, type Waits, type WaitView, waitsFor } from '../frames/waits.ts';
+import { absentNodesOf, type ObstacleView, type Waits, type WaitView, waitsFor } from '../facts/waits.ts';
 
 /** The same as `isSilent`, whose module `lockstep status` would otherwise load at every start. */
 const canReturn = (state: NodeState): boolean => state === 'paused' || state === 'unreachable';

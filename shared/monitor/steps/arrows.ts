@@ -2,9 +2,9 @@
 
 import { messageNameOf } from '../../core/message-names.ts';
 import type { NameOf } from '../../core/text/names.ts';
-import type { Step } from '../../simulation/diagram/in-groups.ts';
-import type { Arrow, Mark } from '../../simulation/diagram/types.ts';
-import type { Absence, RecordedMessage } from '../journal/episodes.ts';
+import type { Step } from '../../diagrams/in-groups.ts';
+import type { Arrow, Mark } from '../../diagrams/types.ts';
+import type { Absence, RecordedMessage } from '../facts/episodes.ts';
 import { describeFacts, type Fact } from '../sentences/facts.ts';
 import { labelNodeStep, type NodeStep } from '../sentences/node-steps.ts';
 import type { GroupPicture } from './pictures.ts';

@@ -11,9 +11,9 @@ import {
   textWidth,
   upwards,
   wrapText,
-} from '../../simulation/diagram/labels.ts';
-import { type Attributes, element, escapeXml } from '../../simulation/diagram/markup.ts';
-import { drawArrow, type Palette } from '../../simulation/diagram/shapes.ts';
+} from '../../diagrams/labels.ts';
+import { type Attributes, element, escapeXml } from '../../diagrams/markup.ts';
+import { drawArrow, type Palette } from '../../diagrams/shapes.ts';
 import type { RingPicture } from './pictures.ts';
 
 interface RingStyle {

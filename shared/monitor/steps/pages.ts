@@ -1,5 +1,5 @@
 /** Splits a long diagram in groups into pages. */
-import type { Bar } from '../../simulation/diagram/types.ts';
+import type { Bar } from '../../diagrams/types.ts';
 import type { GroupPicture } from './pictures.ts';
 
 type Whole = Pick<GroupPicture, 'diagram' | 'groups'>;

@@ -1,7 +1,7 @@
 /** Tells a partition: who came to lead on each side, and who led after its end. */
 
-import type { Mark } from '../../simulation/diagram/types.ts';
-import type { Partition, Period } from '../journal/episodes.ts';
+import type { Mark } from '../../diagrams/types.ts';
+import type { Partition, Period } from '../facts/episodes.ts';
 import { describeFact, type Fact } from '../sentences/facts.ts';
 import type { NodeStep } from '../sentences/node-steps.ts';
 import { draftGroups, labelled } from './arrows.ts';

@@ -1,9 +1,9 @@
 /** Draws the periods in which members were absent or led, and the sides of a partition. */
 
 import { isSilent } from '../../core/node-state.ts';
-import type { Step } from '../../simulation/diagram/in-groups.ts';
-import type { Bar, Lane, Mark } from '../../simulation/diagram/types.ts';
-import type { Absence, Cut, Period } from '../journal/episodes.ts';
+import type { Step } from '../../diagrams/in-groups.ts';
+import type { Bar, Lane, Mark } from '../../diagrams/types.ts';
+import type { Absence, Cut, Period } from '../facts/episodes.ts';
 import { sidesOf } from '../journal/sides.ts';
 import { labelled, type StepMark } from './arrows.ts';
 import type { GroupPicture } from './pictures.ts';

@@ -1,9 +1,9 @@
 /** The pictures of a lesson as data, and functions that build a step diagram from a history. */
 
 import { messageNameOf } from '../../core/message-names.ts';
-import type { Step } from '../../simulation/diagram/in-groups.ts';
-import type { Arrow, Bar, Mark, StepDiagram } from '../../simulation/diagram/types.ts';
-import type { RecordedMessage as Message } from '../journal/episodes.ts';
+import type { Step } from '../../diagrams/in-groups.ts';
+import type { Arrow, Bar, Mark, StepDiagram } from '../../diagrams/types.ts';
+import type { RecordedMessage as Message } from '../facts/episodes.ts';
 
 export interface LessonNode {
   readonly id: number;

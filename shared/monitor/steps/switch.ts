@@ -1,7 +1,7 @@
 /** Tells a switch of algorithms: which members switched, and when they could use the new lock. */
 
-import type { Mark } from '../../simulation/diagram/types.ts';
-import type { Switch } from '../journal/episodes.ts';
+import type { Mark } from '../../diagrams/types.ts';
+import type { Switch } from '../facts/episodes.ts';
 import { describeChangeInFull } from '../sentences/changes.ts';
 import type { Fact } from '../sentences/facts.ts';
 import { draftGroups, labelled } from './arrows.ts';

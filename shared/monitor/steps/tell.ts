@@ -1,6 +1,6 @@
 /** Tells any episode. */
 
-import type { Episode } from '../journal/episodes.ts';
+import type { Episode } from '../facts/episodes.ts';
 import { convergenceTeller } from './clocks/teller.ts';
 import { electionTeller } from './election/teller.ts';
 import { lockTellers } from './lock/tellers.ts';

@@ -3,7 +3,7 @@
  * invariant as the counterexample.
  */
 import type { Verdict } from '../../checkers/verdict.ts';
-import { checkRun, type Scenario } from '../scenario/scenario.ts';
+import { checkRun, type Scenario } from '../../scenarios/scenario.ts';
 import { runScenario } from '../simulator/run-scenario.ts';
 import type { Timeline } from './replay.ts';
 

@@ -2,8 +2,8 @@
 import { type Duration, milliseconds, minus, seconds } from '../../core/time.ts';
 import { uniformDelay } from '../../runtime/faults/delay.ts';
 import { type NemesisKind, planNemesis } from '../../runtime/faults/nemesis.ts';
-import { type DefaultNode, toScenarioNodes } from '../scenario/default-cluster.ts';
-import type { Scenario } from '../scenario/scenario.ts';
+import { type DefaultNode, toScenarioNodes } from '../../scenarios/default-cluster.ts';
+import type { Scenario } from '../../scenarios/scenario.ts';
 
 /**
  * No fault is injected during `startUpTime`, in which the nodes connect, or during `recoveryTime` at the end of the

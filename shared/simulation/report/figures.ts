@@ -10,7 +10,7 @@ import { formatTerm } from '../../core/protocol.ts';
 import { type Duration, elapsed, type TrueTime } from '../../core/time.ts';
 import { type ClusterState, initialClusterState, nextClusterState } from '../../runtime/cluster-state.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
-import { type CheckResult, endOf, type Run } from '../scenario/scenario.ts';
+import { type CheckResult, endOf, type Run } from '../../scenarios/scenario.ts';
 import { LockWaits } from './lock-waits.ts';
 
 export interface Figures {

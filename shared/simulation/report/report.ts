@@ -8,9 +8,9 @@ import { describeBound, describeExactly } from '../../core/text/duration.ts';
 import { printable } from '../../core/text/printable.ts';
 import { formatTable } from '../../core/text/table.ts';
 import type { Duration } from '../../core/time.ts';
+import { formatOffset, type Names, nameOf, nameWidth } from '../../formats/transcript.ts';
 import type { ClockAt } from '../../runtime/oracle.ts';
-import { type CheckResult, namesOf, type RunContext, type Scenario } from '../scenario/scenario.ts';
-import { formatOffset, type Names, nameOf, nameWidth } from './transcript.ts';
+import { type CheckResult, namesOf, type RunContext, type Scenario } from '../../scenarios/scenario.ts';
 
 export interface ReportOptions {
   /** Whether to include the transcript of all messages and events. */

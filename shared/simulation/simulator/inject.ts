@@ -11,7 +11,7 @@ import { groupOf } from '../../runtime/faults/overlap.ts';
 import { scrambleSteps } from '../../runtime/faults/scramble.ts';
 import { type FaultAction, isLinkFault, type NodeFault } from '../../runtime/faults/types.ts';
 import { type Choice, noLeaderToSwitch } from '../../runtime/node/node.ts';
-import type { ClusterRequest, LogicalRequest } from '../scenario/scenario.ts';
+import type { ClusterRequest, LogicalRequest } from '../../scenarios/scenario.ts';
 import { findNewestLeader } from './newest-leader.ts';
 import type { Simulator } from './simulator.ts';
 

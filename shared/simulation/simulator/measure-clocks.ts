@@ -6,8 +6,8 @@
 import type { Average } from '../../algorithms/clocks/berkeley/averaging-rules.ts';
 import { defaults as cristianDefaults } from '../../algorithms/clocks/cristian/cristian.ts';
 import type { Estimator } from '../../algorithms/clocks/cristian/estimators.ts';
+import type { ClockChecker } from '../../checkers/clock/clock.ts';
 import { addClockVerdicts, type TalliedVerdicts } from '../../checkers/clock/tally.ts';
-import type { ClockChecker } from '../../checkers/clock.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
 import { square } from '../../core/maths.ts';
 import { type NodeId, nodeId } from '../../core/protocol.ts';
@@ -18,7 +18,7 @@ import type { Lie } from '../../runtime/faults/lies.ts';
 import type { HistoryEvent, MessageCount } from '../../runtime/history.ts';
 import { type ClockAlgorithmName, type NodeConfig, node, syncStateOf } from '../../runtime/node/node.ts';
 import { nodeConfig, tuneForDelays } from '../../runtime/tuning.ts';
-import { baseLinkRulesOf } from '../scenario/scenario.ts';
+import { baseLinkRulesOf } from '../../scenarios/scenario.ts';
 import {
   addMessages,
   type Batch,

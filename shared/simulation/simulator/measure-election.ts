@@ -22,7 +22,7 @@ import {
   joinSeries,
   verdictOnSeries,
 } from '../../checkers/election/counts.ts';
-import { ElectionChecker, settlingTimeOf } from '../../checkers/election.ts';
+import { ElectionChecker, settlingTimeOf } from '../../checkers/election/election.ts';
 import type { FaultPlan } from '../../checkers/faults.ts';
 import type { Findings } from '../../checkers/findings.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
@@ -33,7 +33,7 @@ import type { PlannedEntry } from '../../runtime/faults/intervals.ts';
 import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
 import { electionConfigOf, nodeConfig, withoutClockSync } from '../../runtime/tuning.ts';
-import { baseLinkRulesOf } from '../scenario/scenario.ts';
+import { baseLinkRulesOf } from '../../scenarios/scenario.ts';
 import {
   addMessages,
   type Batch,

@@ -9,7 +9,7 @@ import type { MutexConfig } from '../../algorithms/locks/config.ts';
 import type { Cost } from '../../algorithms/locks/descriptor.ts';
 import { kindsOf, locks } from '../../algorithms/locks/index.ts';
 import { costOf, quorumSize } from '../../checkers/mutex/cost.ts';
-import type { MutexChecker } from '../../checkers/mutex.ts';
+import type { MutexChecker } from '../../checkers/mutex/mutex.ts';
 import { RunChecker } from '../../checkers/run-checker.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import { log } from '../../core/maths.ts';
@@ -30,8 +30,8 @@ import { maxDelayOf } from '../../runtime/faults/delay.ts';
 import { type HistoryEvent, type MessageCount, zeroCount } from '../../runtime/history.ts';
 import { type Node, node } from '../../runtime/node/node.ts';
 import { electionConfigOf, mutexConfigOf, nodeConfig, withoutClockSync } from '../../runtime/tuning.ts';
+import { baseLinkRulesOf } from '../../scenarios/scenario.ts';
 import { LockWaits } from '../report/lock-waits.ts';
-import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import {
   addMessages,
   type Batch,

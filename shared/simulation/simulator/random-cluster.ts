@@ -16,7 +16,7 @@ import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../c
 import type { Delay } from '../../runtime/faults/delay.ts';
 import { type NemesisKind, planNemesis } from '../../runtime/faults/nemesis.ts';
 import type { ClockAlgorithmName, Role } from '../../runtime/node/node.ts';
-import type { Scenario, ScenarioNode } from '../scenario/scenario.ts';
+import type { Scenario, ScenarioNode } from '../../scenarios/scenario.ts';
 
 /** Settings that are fixed instead of random. */
 export interface RandomClusterOptions {

@@ -9,7 +9,7 @@ import { type ProgramMember, programMember } from '../../runtime/program/member.
 import { messageIdOf, withoutMessageId } from '../../runtime/program/message-ids.ts';
 import { EndlessProgramError, type Launch, type Position, ProgramError } from '../../runtime/program/process.ts';
 import { type Exchange, programLimits } from '../../runtime/program/protocol.ts';
-import type { Run, Scenario } from '../scenario/scenario.ts';
+import type { Run, Scenario } from '../../scenarios/scenario.ts';
 import { createScenarioSimulator, labSheetEpoch } from './run-scenario.ts';
 import { EndlessRunError } from './work-limit.ts';
 

@@ -18,7 +18,7 @@ import {
   type Run,
   type Scenario,
   type TimelineEntry,
-} from '../scenario/scenario.ts';
+} from '../../scenarios/scenario.ts';
 import { deliverLogicalRequest, deliverRequest, expireFaults, injectFault } from './inject.ts';
 import { Simulator, type SimulatorSetup } from './simulator.ts';
 

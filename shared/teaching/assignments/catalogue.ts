@@ -2,8 +2,9 @@
  * The built-in assignments as folders, which are read like any other. A named assignment asks for one algorithm; an
  * open one accepts any that is correct.
  */
+
+import { assignmentFormat } from '../../formats/version.ts';
 import type { Workload } from '../../runtime/program/protocol.ts';
-import { assignmentFormat } from '../../simulation/formats/version.ts';
 import { mainFileName, versionKey } from './folder/fields.ts';
 import { readAssignmentFolder } from './folder/reader.ts';
 import { formatAssignmentFile } from './folder/writer.ts';

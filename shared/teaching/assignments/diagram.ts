@@ -5,9 +5,9 @@
 
 import { formatElapsed } from '../../core/text/duration.ts';
 import { printable, shortLabel } from '../../core/text/printable.ts';
-import { drawFigure } from '../../simulation/diagram/figure.ts';
-import { textWidth } from '../../simulation/diagram/labels.ts';
-import type { Lane, Layout } from '../../simulation/diagram/types.ts';
+import { drawFigure } from '../../diagrams/figure.ts';
+import { textWidth } from '../../diagrams/labels.ts';
+import type { Lane, Layout } from '../../diagrams/types.ts';
 import { columnsOf } from './columns.ts';
 import type { Failure, ShownRun } from './types.ts';
 

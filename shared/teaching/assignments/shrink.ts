@@ -5,7 +5,7 @@ import { milliseconds } from '../../core/time.ts';
 import { shrinkPlan } from '../../runtime/faults/shrink.ts';
 import { isLinkFault, type LinkFault } from '../../runtime/faults/types.ts';
 import type { Launch } from '../../runtime/program/process.ts';
-import type { Action, Scenario } from '../../simulation/scenario/scenario.ts';
+import type { Action, Scenario } from '../../scenarios/scenario.ts';
 import { runProgram } from '../../simulation/simulator/run-program.ts';
 import { createFailure, findViolation, isRepeatable } from './failure.ts';
 import { createNode, renameNodes } from './stages/stage.ts';

@@ -1,7 +1,7 @@
 /** Chooses the steps that the trace of a failure shows. The rule is the same for all assignments. */
 
 import { seconds } from '../../core/time.ts';
-import { isClusterRequest, type Scenario } from '../../simulation/scenario/scenario.ts';
+import { isClusterRequest, type Scenario } from '../../scenarios/scenario.ts';
 import { type CausalStep, senderOf } from './checks/causality.ts';
 import { endOf } from './checks/periods.ts';
 import { isIdle } from './checks/step-wording.ts';

@@ -5,7 +5,7 @@ import { formatTable } from '../../core/text/table.ts';
 import { explainFault } from '../../runtime/faults/descriptions.ts';
 import { expandTimeline, findEndingAsStated } from '../../runtime/faults/intervals.ts';
 import { isLinkFault } from '../../runtime/faults/types.ts';
-import { isClusterRequest, isLateStart, type Scenario } from '../../simulation/scenario/scenario.ts';
+import { isClusterRequest, isLateStart, type Scenario } from '../../scenarios/scenario.ts';
 import { nameOf } from './text.ts';
 import { describeActions, describeInput, formatSeconds, isWarning, shorten } from './trace.ts';
 import { findLosses, isSentBeforeFault } from './trace-messages.ts';

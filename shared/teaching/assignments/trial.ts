@@ -2,7 +2,7 @@
 
 import { stream } from '../../core/random.ts';
 import { EndlessProgramError, type Launch, ProgramError } from '../../runtime/program/process.ts';
-import type { Scenario } from '../../simulation/scenario/scenario.ts';
+import type { Scenario } from '../../scenarios/scenario.ts';
 import { type ProgramRun, runProgram } from '../../simulation/simulator/run-program.ts';
 import { compareRuns } from './checks/determinism.ts';
 import { createFailure, findViolation } from './failure.ts';

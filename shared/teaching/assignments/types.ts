@@ -5,7 +5,7 @@
 
 import type { Duration, TrueTime } from '../../core/time.ts';
 import type { Exchange, Workload } from '../../runtime/program/protocol.ts';
-import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
+import type { Run, Scenario } from '../../scenarios/scenario.ts';
 import type { ProgramRun } from '../../simulation/simulator/run-program.ts';
 import type { AssignmentInvariant, RuleName } from './invariants.ts';
 

@@ -2,8 +2,8 @@
 
 import { type NodeId, nodeId } from '../../core/protocol.ts';
 import { type Duration, half, microseconds, minus, none, ppm, seconds } from '../../core/time.ts';
-import { formatBerkeleySheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
-import type { Run, Scenario, ScenarioNode, TimelineEntry } from '../../simulation/scenario/scenario.ts';
+import { formatBerkeleySheet } from '../../scenarios/catalog/lab-sheet.ts';
+import type { Run, Scenario, ScenarioNode, TimelineEntry } from '../../scenarios/scenario.ts';
 import { agreeingClocks, explainLimit, type Limit } from './clock-limit.ts';
 import { baseScenario, eventsOf, limitOffset, maxRealOffset, messageEventsOf, never } from './cluster.ts';
 import { countDecimals, dayUs, fitsPage, formatClock, toTable, toWorking, type WorkingLine } from './format.ts';

@@ -2,9 +2,9 @@
 
 import { decodeReason } from '../../core/reasons.ts';
 import { formatAll, pluralise } from '../../core/text/plural.ts';
-import { formatBullySheet } from '../../simulation/scenario/catalog/election/sheet.ts';
-import type { SheetWording } from '../../simulation/scenario/catalog/sheet-wording.ts';
-import type { Run } from '../../simulation/scenario/scenario.ts';
+import { formatBullySheet } from '../../scenarios/catalog/election/sheet.ts';
+import type { SheetWording } from '../../scenarios/catalog/sheet-wording.ts';
+import type { Run } from '../../scenarios/scenario.ts';
 import { deliveriesOf, eventsOf, messageEventsOf } from './cluster.ts';
 import {
   addDelay,

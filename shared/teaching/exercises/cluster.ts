@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/protocol.ts';
 import { type Duration, microseconds, milliseconds, none, ppm, seconds } from '../../core/time.ts';
 import { constantDelay } from '../../runtime/faults/delay.ts';
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
-import type { Scenario, ScenarioNode } from '../../simulation/scenario/scenario.ts';
+import type { Scenario, ScenarioNode } from '../../scenarios/scenario.ts';
 
 export const linkDelay = milliseconds(10);
 /** No exercise runs this long. */

@@ -23,9 +23,9 @@ import {
 } from '../../core/time.ts';
 import { constantDelay } from '../../runtime/faults/delay.ts';
 import type { EventOf } from '../../runtime/history.ts';
-import { formatCristianSheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
-import type { SheetWording } from '../../simulation/scenario/catalog/sheet-wording.ts';
-import type { Run, Scenario, ScenarioNode } from '../../simulation/scenario/scenario.ts';
+import { formatCristianSheet } from '../../scenarios/catalog/lab-sheet.ts';
+import type { SheetWording } from '../../scenarios/catalog/sheet-wording.ts';
+import type { Run, Scenario, ScenarioNode } from '../../scenarios/scenario.ts';
 import { baseScenario, eventsOf, limitOffset, maxRealOffset, messageEventsOf, never } from './cluster.ts';
 import type { Flag } from './fields.ts';
 import {

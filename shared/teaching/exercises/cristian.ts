@@ -8,8 +8,8 @@ import { formatAll } from '../../core/text/plural.ts';
 import { type Duration, half, milliseconds, none, ppm, seconds } from '../../core/time.ts';
 import { uniformDelay } from '../../runtime/faults/delay.ts';
 import type { EventOf } from '../../runtime/history.ts';
-import { formatCristianSheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
-import type { Run, ScenarioNode } from '../../simulation/scenario/scenario.ts';
+import { formatCristianSheet } from '../../scenarios/catalog/lab-sheet.ts';
+import type { Run, ScenarioNode } from '../../scenarios/scenario.ts';
 import { baseScenario, eventsOf, messageEventsOf, never } from './cluster.ts';
 import { prepareQuestion } from './cristian-question.ts';
 import {

@@ -4,15 +4,15 @@
  */
 
 import { messageNameOf } from '../../core/message-names.ts';
-import { namesWidthOf } from '../../simulation/diagram/draw.ts';
-import { drawFigure, type LegendEntry, type Tick } from '../../simulation/diagram/figure.ts';
-import { layOutInGroups, stepsFor } from '../../simulation/diagram/in-groups.ts';
-import { layOutInOrder } from '../../simulation/diagram/in-order.ts';
-import { textWidth } from '../../simulation/diagram/labels.ts';
-import { outcomeIn } from '../../simulation/diagram/outcomes.ts';
-import type { Palette } from '../../simulation/diagram/shapes.ts';
-import { type Span, timeAxisOf } from '../../simulation/diagram/time-axis.ts';
-import type { Bar, Lane, Layout, Mark, StepDiagram } from '../../simulation/diagram/types.ts';
+import { namesWidthOf } from '../../diagrams/draw.ts';
+import { drawFigure, type LegendEntry, type Tick } from '../../diagrams/figure.ts';
+import { layOutInGroups, stepsFor } from '../../diagrams/in-groups.ts';
+import { layOutInOrder } from '../../diagrams/in-order.ts';
+import { textWidth } from '../../diagrams/labels.ts';
+import { outcomeIn } from '../../diagrams/outcomes.ts';
+import type { Palette } from '../../diagrams/shapes.ts';
+import { type Span, timeAxisOf } from '../../diagrams/time-axis.ts';
+import type { Bar, Lane, Layout, Mark, StepDiagram } from '../../diagrams/types.ts';
 import { drawSkewChart } from './skew-chart.ts';
 import type { AnyDiagram, Diagram } from './types.ts';
 

@@ -7,8 +7,8 @@ import type { NodeId } from '../../core/protocol.ts';
 import { pluralise } from '../../core/text/plural.ts';
 import { type Duration, microseconds, milliseconds, seconds, sum } from '../../core/time.ts';
 import { constantDelay } from '../../runtime/faults/delay.ts';
-import { finalLeaders } from '../../simulation/scenario/final-leaders.ts';
-import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
+import { finalLeaders } from '../../scenarios/final-leaders.ts';
+import type { Run, Scenario } from '../../scenarios/scenario.ts';
 import {
   baseScenario,
   deliveriesOf,

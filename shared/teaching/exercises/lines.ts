@@ -1,4 +1,4 @@
-import { asOnSheet, corrected, type SheetWording } from '../../simulation/scenario/catalog/sheet-wording.ts';
+import { asOnSheet, corrected, type SheetWording } from '../../scenarios/catalog/sheet-wording.ts';
 import type { Answer } from './types.ts';
 
 /** Writes an answer's output twice: for the terminal, and for the worked answer. */

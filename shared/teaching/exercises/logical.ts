@@ -7,7 +7,7 @@ import { receive as receiveLamport } from '../../algorithms/logical-clocks/lampo
 import { happenedBefore, receive, tick, type VectorTime } from '../../algorithms/logical-clocks/vector.ts';
 import { nodeId } from '../../core/protocol.ts';
 import { formatAll } from '../../core/text/plural.ts';
-import type { StepDiagram } from '../../simulation/diagram/types.ts';
+import type { StepDiagram } from '../../diagrams/types.ts';
 import type { Input } from './fields.ts';
 import { toTable, toWorking, type WorkingLine } from './format.ts';
 import type { LogicalEvent } from './reader/events.ts';

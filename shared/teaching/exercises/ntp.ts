@@ -7,7 +7,7 @@
  */
 
 import { formatAll } from '../../core/text/plural.ts';
-import type { StepDiagram } from '../../simulation/diagram/types.ts';
+import type { StepDiagram } from '../../diagrams/types.ts';
 import {
   formatClock,
   formatLength,

@@ -3,7 +3,7 @@
  * of a run. It has no script and loads nothing.
  */
 
-import { element, escapeXml } from '../../simulation/diagram/markup.ts';
+import { element, escapeXml } from '../../diagrams/markup.ts';
 import { nameFile, type Signature, writeBlanks } from './signature.ts';
 
 /** How the run was made. */

@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../core/protocol.ts';
 import { microseconds, milliseconds, seconds, sum } from '../../core/time.ts';
-import type { SheetWording } from '../../simulation/scenario/catalog/sheet-wording.ts';
-import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
+import type { SheetWording } from '../../scenarios/catalog/sheet-wording.ts';
+import type { Run, Scenario } from '../../scenarios/scenario.ts';
 import { deliveriesOf, eventsOf, processName } from './cluster.ts';
 import type { Election, Outcome } from './election.ts';
 import type { Namer } from './processes.ts';

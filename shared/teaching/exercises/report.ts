@@ -1,6 +1,6 @@
 /** Writes the input of an exercise and its worked answer, as sections of a record. */
 
-import { element, escapeXml } from '../../simulation/diagram/markup.ts';
+import { element, escapeXml } from '../../diagrams/markup.ts';
 import { drawDiagram } from './diagram.ts';
 import { type AnyExerciseName, fieldOf } from './fields.ts';
 import { pageColumns, type WorkingBlock } from './format.ts';

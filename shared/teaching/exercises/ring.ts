@@ -5,9 +5,9 @@
 
 import type { NodeId } from '../../core/protocol.ts';
 import type { EventOf } from '../../runtime/history.ts';
-import { formatRingSheet } from '../../simulation/scenario/catalog/election/sheet.ts';
-import type { SheetWording } from '../../simulation/scenario/catalog/sheet-wording.ts';
-import type { Run } from '../../simulation/scenario/scenario.ts';
+import { formatRingSheet } from '../../scenarios/catalog/election/sheet.ts';
+import type { SheetWording } from '../../scenarios/catalog/sheet-wording.ts';
+import type { Run } from '../../scenarios/scenario.ts';
 import { deliveriesOf, eventsOf } from './cluster.ts';
 import {
   addDelay,

@@ -1,5 +1,5 @@
 /** The line of a report that says who hands it in. Its blanks can be filled in on paper, or in a browser. */
-import { element, escapeXml } from '../../simulation/diagram/markup.ts';
+import { element, escapeXml } from '../../diagrams/markup.ts';
 
 /** The keys are stored in the browser. */
 export const signatureLabels = [

@@ -1,5 +1,5 @@
 import { isFailure } from '../../checkers/verdict.ts';
-import { verdictsOf } from '../../simulation/scenario/scenario.ts';
+import { verdictsOf } from '../../scenarios/scenario.ts';
 import { runScenario } from '../../simulation/simulator/run-scenario.ts';
 import type { Solution, Task } from './types.ts';
 

@@ -1,8 +1,8 @@
 /** Draws the skew of two clocks over three intervals. Lengths are in pixels. */
-import { textWidth } from '../../simulation/diagram/labels.ts';
-import { element, escapeXml } from '../../simulation/diagram/markup.ts';
-import { lightPalette } from '../../simulation/diagram/palette.ts';
-import type { Palette } from '../../simulation/diagram/shapes.ts';
+import { textWidth } from '../../diagrams/labels.ts';
+import { element, escapeXml } from '../../diagrams/markup.ts';
+import { lightPalette } from '../../diagrams/palette.ts';
+import type { Palette } from '../../diagrams/shapes.ts';
 import type { SkewChart } from './types.ts';
 
 const width = 360;

@@ -7,7 +7,7 @@ import type { Protocol } from '../../core/protocol.ts';
 import { type Duration, microseconds, milliseconds, sum } from '../../core/time.ts';
 import { constantDelay } from '../../runtime/faults/delay.ts';
 import type { Node } from '../../runtime/node/node.ts';
-import type { Scenario } from '../../simulation/scenario/scenario.ts';
+import type { Scenario } from '../../scenarios/scenario.ts';
 
 /** In the simulator, the first rest of the token at the lowest process lasts until after the requests. */
 export const withTokenAtLowest = (protocol: Protocol<Node>, requestsAt: Duration): Protocol<Node> => ({

@@ -4,10 +4,10 @@
  */
 
 import type { NodeId, Protocol } from '../../core/protocol.ts';
+import type { StepDiagram } from '../../diagrams/types.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import type { Node } from '../../runtime/node/node.ts';
-import type { StepDiagram } from '../../simulation/diagram/types.ts';
-import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
+import type { Run, Scenario } from '../../scenarios/scenario.ts';
 import type { AnyExerciseName, Input } from './fields.ts';
 import type { WorkingBlock } from './format.ts';
 import type { Mistake } from './sentences/mistakes.ts';

@@ -1,6 +1,11 @@
 /** Draws the pictures of a report, each as a whole SVG document. Lengths are in pixels. */
 
-import type { Episode } from '../../monitor/journal/episodes.ts';
+import { namesWidthOf } from '../../diagrams/draw.ts';
+import { drawFigure } from '../../diagrams/figure.ts';
+import { layOutInGroups } from '../../diagrams/in-groups.ts';
+import { layOutInOrder } from '../../diagrams/in-order.ts';
+import { lightPalette } from '../../diagrams/palette.ts';
+import type { Episode } from '../../monitor/facts/episodes.ts';
 import { describeCloseUp } from '../../monitor/sentences/convergence.ts';
 import { describeFacts } from '../../monitor/sentences/facts.ts';
 import { chartOfRun } from '../../monitor/steps/clocks/charts.ts';
@@ -10,11 +15,6 @@ import { drawRing } from '../../monitor/steps/draw-ring.ts';
 import type { Picture } from '../../monitor/steps/pictures.ts';
 import type { StoryStep } from '../../monitor/steps/story.ts';
 import { tellerOf } from '../../monitor/steps/tell.ts';
-import { namesWidthOf } from '../../simulation/diagram/draw.ts';
-import { drawFigure } from '../../simulation/diagram/figure.ts';
-import { layOutInGroups } from '../../simulation/diagram/in-groups.ts';
-import { layOutInOrder } from '../../simulation/diagram/in-order.ts';
-import { lightPalette } from '../../simulation/diagram/palette.ts';
 import { breakIntoRows } from './rows.ts';
 import type { ReportedRun } from './run.ts';
 

@@ -1,5 +1,5 @@
+import { formatCsv } from '../../formats/csv.ts';
 import { samplesOfRun } from '../../monitor/steps/clocks/charts.ts';
-import { formatCsv } from '../../simulation/formats/csv.ts';
 import { type ReportedRun, timeOfDayIn } from './run.ts';
 
 /** The samples of the run's chart as CSV. A node that does not run has an empty cell. */

@@ -1,6 +1,6 @@
 /** Breaks a diagram that is too wide for the paper into rows, like the lines of a text. Lengths are in pixels. */
 
-import type { Extent, Layout } from '../../simulation/diagram/types.ts';
+import type { Extent, Layout } from '../../diagrams/types.ts';
 
 /** A diagram that is only this much too wide is printed smaller. */
 const maxShrink = 1.1;

@@ -1,9 +1,9 @@
 /** What the report and the table of offsets are written from. */
 
 import { type WallClock, wallTimeAt } from '../../core/wall-clock.ts';
+import type { Episode, JournalPart } from '../../monitor/facts/episodes.ts';
+import type { Gap, Journal } from '../../monitor/facts/journal.ts';
 import type { RuntimeName, SetupView } from '../../monitor/frames/live-frames.ts';
-import type { Episode, JournalPart } from '../../monitor/journal/episodes.ts';
-import type { Gap, Journal } from '../../monitor/journal/journal.ts';
 import { formatTimeOfDay } from '../../monitor/sentences/format.ts';
 import { castOf } from '../../monitor/steps/cast.ts';
 import type { Cast } from '../../monitor/steps/story.ts';

@@ -14,30 +14,24 @@ const nodeProcess =
 
 /** These write only into temporary folders, Lockstep's private folder, or the output of its own build. */
 const writersOfOwnFiles = [
-  'bench/',
-  'build-docs.ts',
-  'build-package.ts',
-  'build-prometheus-config.ts',
-  'check/baselines.ts',
-  'client/undo-files.ts',
-  'grade/arrange.ts',
-  'grade/container/main.ts',
-  'grade/copy.ts',
-  'grade/finished.ts',
-  'grade/saved-work.ts',
-  'launcher/',
-  'runner/real-cluster.ts',
-  'spool.ts',
-  'written-files.ts',
+  'common/user-files/spool.ts',
+  'common/user-files/written-files.ts',
+  'grader/check/baselines.ts',
+  'grader/find-program/arrange.ts',
+  'grader/grade/container/main.ts',
+  'grader/grade/finished.ts',
+  'grader/submissions/copy.ts',
+  'grader/submissions/saved-work.ts',
+  'lab/client/undo-files.ts',
+  'lab/runner/real-cluster.ts',
 ];
+const outputFiles = ['output.ts', 'replace-file.ts', 'kept-files.ts'].map((name) => `common/user-files/${name}`);
 
 export const bans: readonly Ban[] = [
   {
     appliesTo: (path) =>
-      path.startsWith('services/lab/') &&
-      !['output.ts', 'replace-file.ts', 'kept-files.ts', ...writersOfOwnFiles].some((name) =>
-        path.startsWith(`services/lab/${name}`),
-      ),
+      /^services\/(?:lab|grader|sockets|common\/(?:cli|docker|threads|user-files))\//.test(path) &&
+      ![...outputFiles, ...writersOfOwnFiles].some((name) => path === `services/${name}`),
     problem: 'writes a file itself: use openOutput, or add it to writersOfOwnFiles',
     pattern:
       /\b(?:(?:writeFile|appendFile|copyFile|cp)(?:Sync)?|(?:writev?|f?truncate)Sync|createWriteStream|renamePath|replaceFile|writeInPlace|writeParts)\s*\(/,

@@ -1,5 +1,4 @@
 /** The architecture checks. Each returns its violations as lines of text that name the file and the rule. */
-import { posix } from 'node:path';
 import { code, type Import, importsOf, type Sources } from './sources.ts';
 
 /** A file, or a folder (with a trailing slash), and what it may import. */
@@ -71,15 +70,20 @@ export const importCycles = (sources: Sources): readonly string[] =>
     new Map(typescript(sources).map(([path, source]) => [path, importsOf(path, source).map(({ target }) => target)])),
   );
 
+/**
+ * Returns the cycles among the files and subfolders of each folder. An import counts for the innermost folder around both
+ * files, so `a/b/one.ts -> a/c/d/two.ts` is `a/b -> a/c`.
+ */
 export function folderCycles(sources: Sources): readonly string[] {
   const edges = new Map<string, string[]>();
-  for (const [path, source] of typescript(sources)) {
-    const folder = posix.dirname(path);
-    const targets = importsOf(path, source).flatMap(({ target, relative }) =>
-      relative ? [posix.dirname(target)] : [],
-    );
-    edges.set(folder, [...new Set([...(edges.get(folder) ?? []), ...targets.filter((target) => target !== folder)])]);
-  }
+  for (const [path, source] of typescript(sources))
+    for (const { target } of importsOf(path, source).filter(({ relative }) => relative)) {
+      const own = path.split('/');
+      const other = target.split('/');
+      const depth = own.findIndex((name, index) => name !== other[index]) + 1;
+      const from = own.slice(0, depth).join('/');
+      edges.set(from, [...new Set([...(edges.get(from) ?? []), other.slice(0, depth).join('/')])]);
+    }
   return findCycles(edges);
 }
 

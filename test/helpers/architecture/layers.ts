@@ -28,7 +28,11 @@ export const algorithms = under(
 export const clockModels = under('shared/algorithms/clocks', 'oscillator.ts', 'disciplined.ts');
 const node = under('shared/runtime', 'node/', 'program/');
 const runtime = ['shared/runtime/', 'shared/runtime/driver/', ...node];
-const upper = [runtime, ['shared/checkers/'], ['shared/simulation/'], ['shared/monitor/'], ['shared/teaching/']];
+const belowSimulation = [
+  runtime,
+  ...under('shared', 'checkers/', 'formats/', 'diagrams/', 'scenarios/', 'histories/').map((layer) => [layer]),
+];
+const upper = [...belowSimulation, ['shared/simulation/', 'shared/monitor/'], ['shared/teaching/']];
 
 const pure = (...imports: readonly string[]) => ({
   imports: [...core, ...imports],
@@ -40,10 +44,25 @@ const family = (...others: readonly string[]) => pure(...under('shared/algorithm
 const library = [...core, ...clockModels, ...upper.flat()];
 const service = (...imports: readonly string[]) =>
   ({ imports: [...library, ...imports], packages: 'any', mayImportAnyType: true }) as const;
-const web = under('services/web', 'text/', 'styles/', 'data/', 'lessons/', 'components/', 'views/', 'shell/');
+const web = under('services/web', 'text/', 'styles/', 'data/', 'lessons/', 'components/', 'coursework/');
+const views = under(
+  'services/web/views',
+  ...['clocks/', 'cluster/', 'code/', 'elections/', 'exercises/', 'history/', 'lessons/', 'lock/', 'overview/'],
+  ...['scenarios/', 'verdicts/'],
+);
+const page = (...imports: readonly string[]) => ({
+  imports: [...library, 'shared/algorithms/logical-clocks/', 'services/starter/', ...imports],
+  packages: ['preact', '@preact', '@codemirror', 'codemirror', '@lezer', 'pyodide'],
+  mayImportAnyType: true,
+});
+/** What a command needs, and a node or the console must not load. */
+const commandLine = ['services/common/', ...under('services/common', 'cli/', 'docker/', 'threads/', 'user-files/')];
+const labPrograms = under('services', 'console/', 'starter/', 'installer/', 'launcher/', 'grader/', 'sockets/');
 
 export const architecture: Architecture = {
   ...stack([core, [...algorithms, ...clockModels], ...upper], pure()),
+  // The simulator and the monitor do not know each other.
+  ...modules(['shared/simulation/', 'shared/monitor/'], pure(...algorithms, ...clockModels, ...belowSimulation.flat())),
   // The families of algorithms do not know each other, and cannot reach the history or true time through a node.
   ...modules([...algorithms, ...clockModels], family()),
   'shared/algorithms/clocks/': family('clocks/disciplined.ts'),
@@ -58,16 +77,17 @@ export const architecture: Architecture = {
 
   ...modules(['services/common/', 'services/node/', 'services/console/'], service('services/common/')),
   'services/starter/': pure(...library),
-  'services/lab/': service('services/common/', 'services/starter/', 'services/lab/mutants/', 'services/console/'),
-  'services/lab/mutants/': service(...algorithms),
+  ...modules([...commandLine.slice(1), 'services/sockets/'], service(...commandLine)),
+  'services/installer/': { imports: [] },
+  'services/launcher/': service(...commandLine, 'services/console/', 'services/installer/'),
+  'services/grader/': service(...commandLine, 'services/starter/'),
+  'services/lab/': service(...commandLine, ...labPrograms),
   ...stack(
     web.map((layer) => [layer]),
-    {
-      imports: [...library, 'shared/algorithms/logical-clocks/', 'services/starter/'],
-      packages: ['preact', '@preact', '@codemirror', 'codemirror', '@lezer', 'pyodide'],
-      mayImportAnyType: true,
-    },
+    page(),
   ),
+  ...modules(views, page(...web)),
+  'services/web/shell/': page(...web, ...views),
   ...modules(under('services/web', 'vite.config.ts', 'vite-plugins/'), service('services/web/vite-plugins/')),
   'grafana/': service('services/web/styles/', ...algorithms),
 };

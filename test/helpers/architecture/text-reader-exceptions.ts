@@ -9,12 +9,12 @@ export const textReaderExceptions: Readonly<Record<string, string>> = {
   'shared/core/reasons.ts: why.match': 'histories store a reason as text',
   'shared/teaching/assignments/trace.ts: text.startsWith': 'released libraries send a warning as a log line',
   'services/lab/commands/cluster/agent.ts: reason.startsWith': 'released consoles use one close code for two reasons',
-  'shared/simulation/scenario/text.ts: arg.replaceAll':
-    'histories and the HTTP API have the arguments of a fault as text',
+  'shared/scenarios/text.ts: arg.replaceAll': 'histories and the HTTP API have the arguments of a fault as text',
   'services/web/views/scenarios/edit-list.tsx: replaceAll().replaceAll': 'a saved run stores its edits as text',
 
   // Commands and Markdown, which have a syntax.
-  'services/lab/invocation.ts: text.replaceAll': '`npx lockstep` stands for the command that works in this folder',
+  'services/common/cli/invocation.ts: text.replaceAll':
+    '`npx lockstep` stands for the command that works in this folder',
   'services/starter/kit.ts: code.replaceAll': "translates the Python in a lecturer's task",
   'services/web/text/commands.ts: command.test': 'reads the first word of a shell command',
   'services/web/vite-plugins/manual/run-links.ts: text.test': 'finds the commands in a chapter',
@@ -23,7 +23,7 @@ export const textReaderExceptions: Readonly<Record<string, string>> = {
 
   // Text that is not ours, or no text, but has the name or the words of ours.
   'services/lab/commands/experiments/exercise.ts: text.exec': 'an error of Commander',
-  'services/lab/grade/canvas-sheet.ts: title.replace': "a column of Canvas's gradebook",
+  'services/grader/gradebook/canvas-sheet.ts: title.replace': "a column of Canvas's gradebook",
   'shared/teaching/assignments/folder/stage.ts: title.replaceAll': "a title in a lecturer's file",
   'shared/teaching/assignments/stages/template.ts: text.replaceAll': "the variables in a lecturer's file",
   'shared/teaching/exercises/reader/cristian.ts: label.test': 'a label that the user has typed',

@@ -1,5 +1,5 @@
 /** The timeline of a cluster of ten members whose elections are as large as they get: all members start each one. */
-import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
+import { clusterOf } from '../../../services/launcher/cluster.ts';
 
 const intervalS = 1.5;
 

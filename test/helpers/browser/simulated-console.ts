@@ -9,7 +9,7 @@ import { LinkFaults } from '../../../services/console/control/link-faults.ts';
 import { createProcessControl, type SendCommand } from '../../../services/console/control/process-control.ts';
 import { runnableScenarios } from '../../../services/console/control/timelines.ts';
 import type { LiveOptions } from '../../../services/console/server/live.ts';
-import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
+import { clusterOf } from '../../../services/launcher/cluster.ts';
 import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
 import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
@@ -23,7 +23,7 @@ import type { State } from '../../../shared/runtime/node/node.ts';
 import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
 import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
 import { structureOf } from '../../../shared/runtime/view.ts';
-import { configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { configOf, type Scenario } from '../../../shared/scenarios/scenario.ts';
 import { injectFault } from '../../../shared/simulation/simulator/inject.ts';
 import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 

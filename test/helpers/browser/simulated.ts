@@ -7,10 +7,10 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import type { Page } from 'playwright-core';
-import type { Access } from '../../../services/console/server/access.ts';
+import type { Access } from '../../../services/console/access/access.ts';
+import { routeWebSockets } from '../../../services/console/access/sockets.ts';
 import { createApp, createHttpPort } from '../../../services/console/server/http.ts';
 import { serveLive } from '../../../services/console/server/live.ts';
-import { routeWebSockets } from '../../../services/console/server/sockets.ts';
 import { startChromium } from './chromium.ts';
 import { showView } from './navigation.ts';
 import { type ClusterOverrides, createSimulatedConsole, type SimulatedConsole, tickMs } from './simulated-console.ts';

@@ -2,9 +2,9 @@
 
 import { type Algorithm, electionDefaults, type Mode } from '../../../shared/algorithms/elections/config.ts';
 import { isElectionKind } from '../../../shared/algorithms/elections/index.ts';
-import { ClockChecker } from '../../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../../shared/checkers/clock/clock.ts';
+import { ElectionChecker } from '../../../shared/checkers/election/election.ts';
 import { commandTermOf } from '../../../shared/checkers/election/terms.ts';
-import { ElectionChecker } from '../../../shared/checkers/election.ts';
 import { isFailure, observerAssumptions, type Verdict } from '../../../shared/checkers/verdict.ts';
 import type { Assumption } from '../../../shared/core/assumptions.ts';
 import { fullNameOf } from '../../../shared/core/message-names.ts';

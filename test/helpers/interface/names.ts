@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import * as javascript from '../../../services/starter/javascript/lockstep.mjs';
 import { metrics } from '../../../shared/runtime/metrics/metrics.ts';
-import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios } from '../../../shared/scenarios/catalog/index.ts';
 import { assignments } from '../built-in-assignments.ts';
 import { generators } from '../docs/tables.ts';
 import { packageJson, root } from './cli.ts';
@@ -55,7 +55,9 @@ const listGenerated = (ending: string): readonly string[] =>
 /** The generated tables lack the variables of the command line and of Swarm, and some of the console's. */
 const listVariables = (): readonly string[] => [
   ...listGenerated('variables'),
-  ...readAll(['services/lab/**/*.ts', 'docker-stack.yml']).match(/\bLOCKSTEP_\w+/g),
+  ...readAll(['services/{lab,launcher,grader,sockets,common/cli,common/user-files}/**/*.ts', 'docker-stack.yml']).match(
+    /\bLOCKSTEP_\w+/g,
+  ),
   ...readAll(['services/console/{config,server/token-file}.ts']).match(/\b[A-Z_]{4,}\b/g),
 ];
 

@@ -6,7 +6,7 @@
 import { defaults as berkeleyDefaults } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { defaults as marzulloDefaults } from '../../../shared/algorithms/clocks/marzullo/marzullo.ts';
-import { ClockChecker } from '../../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../../shared/checkers/clock/clock.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { type NodeId, nodeId, type Protocol } from '../../../shared/core/protocol.ts';
 import { type Duration, later, milliseconds, none, type Ppm, ppm, type TrueTime } from '../../../shared/core/time.ts';

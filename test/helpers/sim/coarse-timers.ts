@@ -6,7 +6,7 @@ import { needsExactDelay, needsExactTimer } from '../../../services/node/exact-t
 import { randomInteger, stream } from '../../../shared/core/random.ts';
 import { maxDelayOf, slowestOf } from '../../../shared/runtime/faults/delay.ts';
 import { delaysOf } from '../../../shared/runtime/tuning.ts';
-import { checkRun, type Run, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { checkRun, type Run, type Scenario } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
 

@@ -4,7 +4,7 @@ import { defaults as berkeley } from '../../../shared/algorithms/clocks/berkeley
 import { defaults as cristian } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { type ElectionConfig, electionDefaults } from '../../../shared/algorithms/elections/config.ts';
 import { electionDescriptorOf, electionNames, supportsMode } from '../../../shared/algorithms/elections/index.ts';
-import { ElectionChecker } from '../../../shared/checkers/election.ts';
+import { ElectionChecker } from '../../../shared/checkers/election/election.ts';
 import { isFailure, type Verdict } from '../../../shared/checkers/verdict.ts';
 import { type NodeId, nodeId, type Protocol } from '../../../shared/core/protocol.ts';
 import { type Duration, later, milliseconds, none, ppm, type TrueTime } from '../../../shared/core/time.ts';

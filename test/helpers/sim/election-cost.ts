@@ -1,8 +1,8 @@
 /** The message cost of every election in a random cluster under a nemesis, checked as the console checks it. */
 
 import type { Algorithm } from '../../../shared/algorithms/elections/config.ts';
+import { ElectionChecker } from '../../../shared/checkers/election/election.ts';
 import type { FinishedElection } from '../../../shared/checkers/election/tracker.ts';
-import { ElectionChecker } from '../../../shared/checkers/election.ts';
 import { electionConfigOf } from '../../../shared/runtime/tuning.ts';
 import { randomCluster } from '../../../shared/simulation/simulator/random-cluster.ts';
 import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';

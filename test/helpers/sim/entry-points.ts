@@ -4,10 +4,10 @@
  */
 import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
 import { release } from '../../../shared/core/release.ts';
-import { writeHistory } from '../../../shared/simulation/formats/history.ts';
-import { scenarioRunRecord } from '../../../shared/simulation/formats/run-record.ts';
-import { checkReplay, replayOf } from '../../../shared/simulation/replay/replay.ts';
-import { checkRun, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { writeHistory } from '../../../shared/histories/file/history.ts';
+import { scenarioRunRecord } from '../../../shared/histories/file/run-record.ts';
+import { checkReplay, replayOf } from '../../../shared/histories/replay/replay.ts';
+import { checkRun, type Scenario } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { parseHistory } from '../released-history.ts';
 

@@ -6,7 +6,7 @@ import { SimulatedCluster } from '../../../services/web/data/simulation/worker/c
 import { Store } from '../../../services/web/data/state/store.ts';
 import { commandDelayUs } from '../../../services/web/lessons/clusters.ts';
 import { assignRoles, explainPart } from '../../../services/web/lessons/lesson.ts';
-import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios } from '../../../shared/scenarios/catalog/index.ts';
 
 /** The cluster of a browser tab. As there, commands become edits, and each part sees the whole run. */
 export function inTab(lesson, instead = {}) {

@@ -3,8 +3,8 @@ import { isFailure } from '../../../shared/checkers/verdict.ts';
 import { none, type TrueTime } from '../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { errorAt, targetErrorAt } from '../../../shared/runtime/oracle.ts';
-import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
-import { verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../shared/scenarios/file/reader.ts';
+import { verdictsOf } from '../../../shared/scenarios/scenario.ts';
 import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 export function runClocks(fields: object, seed = 1) {

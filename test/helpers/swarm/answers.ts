@@ -1,14 +1,14 @@
 /** Asks the web UI, `status` and the replay of a saved history the same questions, at one moment of a console. */
 import { expect } from 'vitest';
 import { formatStatus, plain } from '../../../services/lab/terminal/table.ts';
+import { describeFaults } from '../../../services/web/components/part-view/part-status.ts';
+import { verdictLineOf } from '../../../services/web/data/analysis/summary-lines.ts';
 import { Recording } from '../../../services/web/data/simulation/worker/recording.ts';
-import { verdictLineOf } from '../../../services/web/views/overview/summary-lines.ts';
-import { describeFaults } from '../../../services/web/views/part-view/part-status.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
+import { inTimeOrder, writeHistorySpan } from '../../../shared/histories/file/history.ts';
+import { readHistory } from '../../../shared/histories/file/history-reader.ts';
 import { findAlerts } from '../../../shared/monitor/sentences/alerts.ts';
 import { describeLastElection } from '../../../shared/monitor/sentences/election-result.ts';
-import { inTimeOrder, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
-import { readHistory } from '../../../shared/simulation/formats/history-reader.ts';
 import { compareRounds } from './page.ts';
 
 function eventsOf({ history }) {

@@ -1,5 +1,5 @@
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import { checkerOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { checkerOf, type Scenario } from '../../../shared/scenarios/scenario.ts';
 import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 import type { Coverage } from './coverage.ts';
 

@@ -4,7 +4,7 @@
  */
 import { stringify } from 'yaml';
 import { choices } from '../../../shared/runtime/wire/wire.ts';
-import { readScenarioSource } from '../../../shared/simulation/scenario/file/source.ts';
+import { readScenarioSource } from '../../../shared/scenarios/file/source.ts';
 import { chapterDelays, chapterHolds, Dice } from './scenario-generator.ts';
 
 export function readScenarioText(text) {

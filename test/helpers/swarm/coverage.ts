@@ -9,7 +9,7 @@ import { Dispatcher } from '../../../shared/checkers/dispatcher.ts';
 import { decodeReason } from '../../../shared/core/reasons.ts';
 import { ppm, seconds } from '../../../shared/core/time.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import type { Scenario } from '../../../shared/scenarios/scenario.ts';
 import type { RandomClusterOptions } from '../../../shared/simulation/simulator/random-cluster.ts';
 
 type Kind = HistoryEvent['kind'];

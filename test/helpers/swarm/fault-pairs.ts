@@ -1,7 +1,7 @@
 /** Runs two faults together and each alone, to see which of them a verdict names. It uses no code of the checkers. */
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { stream } from '../../../shared/core/random.ts';
-import { checkerOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { checkerOf } from '../../../shared/scenarios/scenario.ts';
 import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../sim/scenario-of.ts';
 

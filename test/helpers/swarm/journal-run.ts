@@ -5,12 +5,12 @@ import { homeScenario, homeScenarios } from '../../../services/web/data/simulati
 import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
 import { fullNameOf, messageNameOf } from '../../../shared/core/message-names.ts';
 import { stream } from '../../../shared/core/random.ts';
-import { Journal } from '../../../shared/monitor/journal/journal.ts';
+import { Journal } from '../../../shared/monitor/facts/journal.ts';
 import { firstSetupOf } from '../../../shared/monitor/journal/run-journal.ts';
 import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { clockLimitsOf } from '../../../shared/runtime/clock-limits.ts';
 import { choices } from '../../../shared/runtime/node/switch-arguments.ts';
-import { configOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { configOf } from '../../../shared/scenarios/scenario.ts';
 
 /** Each returns lines of a timeline, as pairs of a delay in seconds and a command. */
 const faultsByKind = {

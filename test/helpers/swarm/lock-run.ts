@@ -11,7 +11,7 @@ import { type Algorithm, electionDefaults, type Mode } from '../../../shared/alg
 import { type MutexAlgorithm, mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { type LockMutator, noMutation } from '../../../shared/algorithms/locks/options.ts';
-import { MutexChecker } from '../../../shared/checkers/mutex.ts';
+import { MutexChecker } from '../../../shared/checkers/mutex/mutex.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
 import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';

@@ -1,6 +1,6 @@
 /** What the owner of a `WatchedCluster` can do to its nodes. */
 
-import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
+import { clusterOf } from '../../../services/launcher/cluster.ts';
 import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { recordProcessFault } from '../../../shared/monitor/commands/process-commands.ts';

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { Store } from '../../../services/web/data/state/store.ts';
 import { correctionAt, findDecision } from '../../../services/web/views/clocks/corrections.ts';
-import { JournalReader } from '../../../shared/monitor/journal/reader.ts';
+import { JournalReader } from '../../../shared/monitor/facts/reader.ts';
 import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
 import { eventsForViewers } from '../../../shared/monitor/viewer-data.ts';

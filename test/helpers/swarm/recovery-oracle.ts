@@ -12,7 +12,7 @@ import { maxDelayOf } from '../../../shared/runtime/faults/delay.ts';
 import { isLinkFault } from '../../../shared/runtime/faults/types.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
 import { errorAt, pendingAt } from '../../../shared/runtime/oracle.ts';
-import { configOf, type Run, type Scenario, type TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
+import { configOf, type Run, type Scenario, type TimelineEntry } from '../../../shared/scenarios/scenario.ts';
 
 export type Goal = 'leader' | 'algorithms' | 'lock' | 'clocks';
 

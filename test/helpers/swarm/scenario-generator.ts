@@ -3,7 +3,7 @@
  * and some have extreme values. A third slow their time settings down, a third switch algorithms around a fault, a
  * third have live settings, and a sixth duplicate messages on all links. Some have the long stays, slow links or large
  * clusters that the chapters suggest.
- * `test/shared/simulation/scenario/scenario-generator.test.ts` fails if the reader accepts something that is never drawn.
+ * `test/shared/scenarios/scenario-generator.test.ts` fails if the reader accepts something that is never drawn.
  */
 import { stringify } from 'yaml';
 import { defaults as berkeley } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
@@ -14,8 +14,8 @@ import { pick, type Random, randomInteger, stream } from '../../../shared/core/r
 import { nemesisKinds } from '../../../shared/runtime/faults/nemesis.ts';
 import { profiles } from '../../../shared/runtime/faults/profiles.ts';
 import { choices, messageKinds } from '../../../shared/runtime/wire/wire.ts';
-import { readScenarioSource } from '../../../shared/simulation/scenario/file/source.ts';
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { readScenarioSource } from '../../../shared/scenarios/file/source.ts';
+import type { Scenario } from '../../../shared/scenarios/scenario.ts';
 
 export interface RandomFile {
   readonly value: Readonly<Record<string, unknown>>;

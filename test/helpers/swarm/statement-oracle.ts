@@ -9,7 +9,7 @@ import { formatStory } from '../../../services/lab/runner/story.ts';
 import { RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
 import { maxDelayOf } from '../../../shared/runtime/faults/delay.ts';
 import { withExpiries } from '../../../shared/runtime/faults/intervals.ts';
-import { configOf, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { configOf, verdictsOf } from '../../../shared/scenarios/scenario.ts';
 import { createScenarioSimulator, executeScenarioEntry } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { summaryOf } from '../summary-of.ts';
 import { awaitedBy } from './awaited-nodes.ts';

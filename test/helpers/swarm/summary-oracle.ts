@@ -5,7 +5,7 @@
  */
 import { expect } from 'vitest';
 import { isElectionKind } from '../../../shared/algorithms/elections/index.ts';
-import { parseTimelineLine } from '../../../shared/simulation/scenario/timeline.ts';
+import { parseTimelineLine } from '../../../shared/scenarios/timeline.ts';
 
 const of = (kind) => (event) => event.kind === kind;
 const isWin = (e) => e.kind === 'election.elected' && e.leader === e.node;

@@ -4,9 +4,9 @@
  */
 import { relative } from 'node:path';
 import { expect } from 'vitest';
-import { firstSeedOfDay, shareOfDay } from '../../tools/long/date.ts';
+import { firstSeedOfDay, shareOfDay } from '../../../tools/suites/long/date.ts';
 
-/** Set by `test/tools/swarm.ts`. The share is each test's time for further seeds. */
+/** Set by `tools/suites/swarm.ts`. The share is each test's time for further seeds. */
 const { SWARM_SHARE_MS, SWARM_SEED } = process.env;
 /** False with `--budget 0s`, which runs only the fixed seeds, at the small sizes. */
 export const hasBudget = Number(SWARM_SHARE_MS ?? 0) > 0;

@@ -13,10 +13,10 @@ import { homeScenario } from '../../../services/web/data/simulation/experiment/h
 import { RunChecker } from '../../../shared/checkers/run-checker.ts';
 import { stream } from '../../../shared/core/random.ts';
 import { release } from '../../../shared/core/release.ts';
+import { scenarioConfigOf } from '../../../shared/histories/file/run-record.ts';
 import { Monitor } from '../../../shared/monitor/monitor.ts';
 import { node as protocolOf } from '../../../shared/runtime/node/node.ts';
-import { scenarioConfigOf } from '../../../shared/simulation/formats/run-record.ts';
-import { baseLinkRulesOf, checkedClusterOf, configOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { baseLinkRulesOf, checkedClusterOf, configOf } from '../../../shared/scenarios/scenario.ts';
 import { deliverRequest, injectFault } from '../../../shared/simulation/simulator/inject.ts';
 import { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
 import { inVirtualTime, Program, VirtualSocket } from './virtual-network.ts';

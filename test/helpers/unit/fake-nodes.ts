@@ -5,7 +5,7 @@ import { nodeId } from '../../../shared/core/protocol.ts';
 import { ppm } from '../../../shared/core/time.ts';
 import type { ConsoleEvent } from '../../../shared/monitor/frames/live-frames.ts';
 import { Monitor } from '../../../shared/monitor/monitor.ts';
-import type { NodeRecord } from '../../../shared/monitor/node-record.ts';
+import type { NodeRecord } from '../../../shared/monitor/nodes/node-record.ts';
 import type { ClockSegment } from '../../../shared/runtime/oracle.ts';
 
 export const cluster = [

@@ -61,8 +61,7 @@ export const lastNpmCall = () => JSON.parse(readFileSync(join(clone, 'call.json'
 
 export function createClone(): void {
   clone = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep install-')));
-  for (const name of ['install', 'install.cjs', 'requirements.cjs'])
-    cpSync(join('services/lab', name), join(clone, 'services/lab', name), { recursive: true });
+  cpSync('services/installer', join(clone, 'services/installer'), { recursive: true });
   write('broken.json', {});
   write('package.json', manifest);
   write('package-lock.json', { packages: { '': {}, ...tools, ...needed, ...foreign } });
@@ -86,7 +85,7 @@ export const installCommand = ({
   args = script === 'start' ? ['--build-only'] : [],
 } = {}) => [
   process.execPath,
-  ['--require', './mocks.cjs', 'services/lab/install.cjs', ...args],
+  ['--require', './mocks.cjs', 'services/installer/install.cjs', ...args],
   {
     cwd: clone,
     encoding: 'utf8',

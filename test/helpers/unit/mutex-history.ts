@@ -1,6 +1,6 @@
 /** Builds synthetic histories of critical sections and feeds them to the mutex checker. */
 import { expect } from 'vitest';
-import { MutexChecker, type MutexCheckerConfig } from '../../../shared/checkers/mutex.ts';
+import { MutexChecker, type MutexCheckerConfig } from '../../../shared/checkers/mutex/mutex.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { type FencingToken, incarnation, nodeId, type Term } from '../../../shared/core/protocol.ts';
 import { microseconds, type TrueTime } from '../../../shared/core/time.ts';

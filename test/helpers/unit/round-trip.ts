@@ -1,6 +1,6 @@
 /** Reads scenario files from text, for tests. */
-import { readScenarioSource } from '../../../shared/simulation/scenario/file/source.ts';
-import { writeScenario } from '../../../shared/simulation/scenario/file/writer.ts';
+import { readScenarioSource } from '../../../shared/scenarios/file/source.ts';
+import { writeScenario } from '../../../shared/scenarios/file/writer.ts';
 
 export function readText(text) {
   const read = readScenarioSource(new TextEncoder().encode(text), 'mine.yaml');

@@ -1,10 +1,10 @@
 /** A student's browser, in memory. */
-import { openFolder } from '../../../services/web/views/editor/assignment/opened.ts';
-import { encodeAssignment } from '../../../services/web/views/editor/assignment/url.ts';
-import { createDrafts } from '../../../services/web/views/editor/work/drafts.ts';
-import { keepNewest, readEntries, writeEntries } from '../../../services/web/views/editor/work/entries.ts';
-import { starterProgram } from '../../../services/web/views/editor/work/starter-files.ts';
-import { createRemembered } from '../../../services/web/views/exercises/saved-work/remembered.ts';
+import { openFolder } from '../../../services/web/coursework/assignment/opened.ts';
+import { encodeAssignment } from '../../../services/web/coursework/assignment/url.ts';
+import { createDrafts } from '../../../services/web/coursework/programs/drafts.ts';
+import { keepNewest, readEntries, writeEntries } from '../../../services/web/coursework/programs/entries.ts';
+import { starterProgram } from '../../../services/web/coursework/programs/starter-files.ts';
+import { createRemembered } from '../../../services/web/coursework/saved-work/remembered.ts';
 import { pageOn } from './storage.ts';
 
 export function browserOn(local, session = undefined) {

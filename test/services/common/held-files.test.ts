@@ -2,9 +2,9 @@ import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSy
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { removeFile, removePath, renamePath } from '../../../services/common/held-files.ts';
-import installer from '../../../services/lab/install/held-files.cjs';
-import { removeStaleClusters } from '../../../services/lab/launcher/run-file-writer.ts';
-import { openOutput } from '../../../services/lab/output.ts';
+import { openOutput } from '../../../services/common/user-files/output.ts';
+import installer from '../../../services/installer/held-files.cjs';
+import { removeStaleClusters } from '../../../services/launcher/run-file-writer.ts';
 import { controlDisk } from '../../helpers/unit/controlled-disk.ts';
 
 const openText = (path) => openOutput(path, { noun: 'a text', matches: () => true });

@@ -5,8 +5,8 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vit
 import { type WebSocket, WebSocketServer } from 'ws';
 import { type Cluster, fingerprint, type Peer, parseCluster } from '../../../services/common/cluster.ts';
 import { createAcceptor, runHandshake, SeenNonces } from '../../../services/common/net/handshake.ts';
+import { loopbackHosts } from '../../../services/console/access/access.ts';
 import { type Collector, startCollector } from '../../../services/console/collector.ts';
-import { loopbackHosts } from '../../../services/console/server/access.ts';
 import { createApp } from '../../../services/console/server/http.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
 import { ppm } from '../../../shared/core/time.ts';

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readConfig } from '../../../services/console/config.ts';
 import { Dispatcher } from '../../../shared/checkers/dispatcher.ts';
-import { writeHistory } from '../../../shared/simulation/formats/history.ts';
-import { replayOf } from '../../../shared/simulation/replay/replay.ts';
-import { clockAssumptionsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { writeHistory } from '../../../shared/histories/file/history.ts';
+import { replayOf } from '../../../shared/histories/replay/replay.ts';
+import { clockAssumptionsOf } from '../../../shared/scenarios/scenario.ts';
 import { releasedFiles, releasedPath } from '../../helpers/released-files.ts';
 import { parseHistory } from '../../helpers/released-history.ts';
 

@@ -3,13 +3,13 @@ import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 import { fetchState } from '../../../services/lab/client/console-client.ts';
-import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
-import { consoleEnvironment } from '../../../services/lab/launcher/environment.ts';
-import { launch } from '../../../services/lab/launcher/launcher.ts';
-import { choosePorts } from '../../../services/lab/launcher/ports.ts';
+import { clusterOf } from '../../../services/launcher/cluster.ts';
+import { consoleEnvironment } from '../../../services/launcher/environment.ts';
+import { launch } from '../../../services/launcher/launcher.ts';
+import { choosePorts } from '../../../services/launcher/ports.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { shareOfDay } from '../../../tools/suites/long/date.ts';
 import { untilAnswer } from '../../helpers/until.ts';
-import { shareOfDay } from '../../tools/long/date.ts';
 
 const script = fileURLToPath(new URL('../../../services/console/main.ts', import.meta.url));
 const nodes = clusterOf(5);

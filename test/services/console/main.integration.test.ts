@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { privateFolder } from '../../../services/lab/client/run-file.ts';
-import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
-import { consoleEnvironment } from '../../../services/lab/launcher/environment.ts';
-import { type Launcher, launch } from '../../../services/lab/launcher/launcher.ts';
-import { choosePorts } from '../../../services/lab/launcher/ports.ts';
+import { clusterOf } from '../../../services/launcher/cluster.ts';
+import { consoleEnvironment } from '../../../services/launcher/environment.ts';
+import { type Launcher, launch } from '../../../services/launcher/launcher.ts';
+import { choosePorts } from '../../../services/launcher/ports.ts';
+import { privateFolder } from '../../../services/launcher/run-file.ts';
 import { sendRequest } from '../../helpers/integration/console/web-client.ts';
 
 const script = fileURLToPath(new URL('../../../services/console/main.ts', import.meta.url));

@@ -5,7 +5,7 @@ import { runInNewContext } from 'node:vm';
 import { inflateRawSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import { Journal, maxEpisodes } from '../../../shared/monitor/journal/journal.ts';
+import { Journal, maxEpisodes } from '../../../shared/monitor/facts/journal.ts';
 import { manyElections } from '../../helpers/browser/many-elections.ts';
 import { startSimulated } from '../../helpers/browser/simulated.ts';
 

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
-import { type Launcher, launch } from '../../../services/lab/launcher/launcher.ts';
+import { clusterOf } from '../../../services/launcher/cluster.ts';
+import { type Launcher, launch } from '../../../services/launcher/launcher.ts';
 import { openViewer } from '../../helpers/integration/console/web-client.ts';
 
 const viewers = 200;

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocketServer } from 'ws';
+import { Failure } from '../../../services/common/cli/failure.ts';
 import { connectToKubernetes } from '../../../services/lab/client/kubernetes.ts';
-import { Failure } from '../../../services/lab/failure.ts';
 import { runLab } from '../../../services/lab/program.ts';
 import { release } from '../../../shared/core/release.ts';
 
@@ -13,7 +13,9 @@ vi.mock('../../../services/lab/client/find.ts', () => ({
   findCluster: () => ({ runtime: 'docker', name: 'fake', console: endpoint, control: async () => ({ ok: true }) }),
 }));
 vi.mock('../../../services/lab/client/kubernetes.ts', () => ({ connectToKubernetes: vi.fn() }));
-vi.mock('../../../services/lab/interrupts.ts', () => ({ createInterruptSignal: () => new AbortController().signal }));
+vi.mock('../../../services/common/cli/interrupts.ts', () => ({
+  createInterruptSignal: () => new AbortController().signal,
+}));
 
 it.each([
   [release, ['/agent'], 'another agent replaced this one'],

@@ -1,8 +1,8 @@
 /** Every command that has the options to select a cluster passes them on. No cluster is contacted. */
 import { expect, it, vi } from 'vitest';
+import { Failure } from '../../../services/common/cli/failure.ts';
 import { openCluster } from '../../../services/lab/client/open.ts';
-import summaries from '../../../services/lab/commands/summaries.json' with { type: 'json' };
-import { Failure } from '../../../services/lab/failure.ts';
+import summaries from '../../../services/lab/help/summaries.json' with { type: 'json' };
 import { lockstep } from '../../helpers/run-command.ts';
 
 vi.mock('../../../services/lab/client/open.ts', async (importOriginal) => ({

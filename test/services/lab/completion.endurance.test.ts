@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { privateFolder } from '../../../services/lab/client/run-file.ts';
+import { privateFolder } from '../../../services/launcher/run-file.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 
 const isInstalled = (program: string): boolean => spawnSync(program, ['--version']).status === 0;

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it, vi } from 'vitest';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
+import { shareOfDay } from '../../../tools/suites/long/date.ts';
 import { lockstep } from '../../helpers/run-command.ts';
-import { shareOfDay } from '../../tools/long/date.ts';
 
 // Vitest sets its own MODE, which Lockstep must not read.
 vi.stubEnv('MODE', undefined);

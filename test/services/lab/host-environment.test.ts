@@ -3,11 +3,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { isForegroundStat, isInteractive } from '../../../services/common/cli/terminal.ts';
 import { temporaryFolderVariable } from '../../../services/common/platform.ts';
-import { findRuns, privateFolder } from '../../../services/lab/client/run-file.ts';
-import { summariseBuildError } from '../../../services/lab/launcher/web-build.ts';
 import { runLab } from '../../../services/lab/program.ts';
-import { isForegroundStat, isInteractive } from '../../../services/lab/terminal/terminal.ts';
+import { findRuns, privateFolder } from '../../../services/launcher/run-file.ts';
+import { summariseBuildError } from '../../../services/launcher/web-build.ts';
 
 let folder: string;
 beforeEach(() => {

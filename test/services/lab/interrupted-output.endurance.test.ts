@@ -28,7 +28,7 @@ function start(cwd, args, preload = '') {
 const interruptBefore = (object, method) => `
   import fs from 'node:fs';
   import { syncBuiltinESMExports } from 'node:module';
-  import { Spool } from '${new URL('../../../services/lab/spool.ts', import.meta.url)}';
+  import { Spool } from '${new URL('../../../services/common/user-files/spool.ts', import.meta.url)}';
   const original = ${object}.${method};
   let isSent = false;
   ${object}.${method} = function (...args) {

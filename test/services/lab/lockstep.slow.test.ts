@@ -1,20 +1,19 @@
 /** The entry script. Any version of Node must be able to run it, at least to report what is missing. */
 import { spawn, spawnSync } from 'node:child_process';
-import { appendFileSync, copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { hasSignals } from '../../../services/common/platform.ts';
 
-const sources = fileURLToPath(new URL('../../../services/lab', import.meta.url));
+const sources = fileURLToPath(new URL('../../../services', import.meta.url));
 
 let checkout: string;
 beforeEach(() => {
   checkout = mkdtempSync(join(tmpdir(), 'lockstep-entry-'));
-  mkdirSync(join(checkout, 'services/lab'), { recursive: true });
-  for (const name of ['lockstep.cjs', 'requirements.cjs'])
-    copyFileSync(join(sources, name), join(checkout, 'services/lab', name));
+  for (const name of ['lab/lockstep.cjs', 'installer/requirements.cjs'])
+    cpSync(join(sources, name), join(checkout, 'services', name));
   writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.stdout.write("runs");');
 });
 afterEach(() => rmSync(checkout, { recursive: true, maxRetries: 5 }));

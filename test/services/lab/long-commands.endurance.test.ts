@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { shareOfDay } from '../../../tools/suites/long/date.ts';
 import { runLockstep, waitForExit } from '../../helpers/integration/lab/command-line.ts';
-import { shareOfDay } from '../../tools/long/date.ts';
 
 const script = fileURLToPath(new URL('../../../services/lab/lockstep.cjs', import.meta.url));
 const inTerminal = 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))';

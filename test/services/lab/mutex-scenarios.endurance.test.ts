@@ -2,9 +2,9 @@
 import { expect, it, vi } from 'vitest';
 import { runInRealTime } from '../../../services/lab/runner/real-time.ts';
 import { type Duration, seconds } from '../../../shared/core/time.ts';
-import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
-import { checkRun, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
-import { shareOfDay } from '../../tools/long/date.ts';
+import { scenarios } from '../../../shared/scenarios/catalog/index.ts';
+import { checkRun, type Scenario } from '../../../shared/scenarios/scenario.ts';
+import { shareOfDay } from '../../../tools/suites/long/date.ts';
 
 // Vitest sets its own MODE, which Lockstep must not read.
 vi.stubEnv('MODE', undefined);

@@ -2,7 +2,7 @@
 import { closeSync, linkSync, openSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { refuseToOverwrite } from '../../../services/lab/output.ts';
+import { refuseToOverwrite } from '../../../services/common/user-files/output.ts';
 import { hasSymbolicLinks } from '../../helpers/platform.ts';
 import { readReleased } from '../../helpers/released-files.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';

@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { findInvocation } from '../../../services/common/cli/invocation.ts';
 import { packageFolder } from '../../../services/common/package.ts';
 import { formatCommand, formatProgramArguments } from '../../../services/common/program/command.ts';
-import { summaries } from '../../../services/lab/commands/summaries.ts';
-import { findInvocation } from '../../../services/lab/invocation.ts';
+import { summaries } from '../../../services/lab/help/summaries.ts';
 import { exerciseNames } from '../../../shared/teaching/exercises/index.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 

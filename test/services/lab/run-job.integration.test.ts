@@ -1,12 +1,12 @@
 /** A job on real worker threads gives its results and errors in the order of its parts. */
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, it, vi } from 'vitest';
-import { Failure } from '../../../services/lab/failure.ts';
+import { Failure } from '../../../services/common/cli/failure.ts';
+import { chooseThreadCount, startWorker } from '../../../services/common/threads/threads.ts';
 import { runJob } from '../../../services/lab/parallel/run-job.ts';
-import { chooseThreadCount, startWorker } from '../../../services/lab/parallel/threads.ts';
 import { job, type Script } from '../../helpers/integration/lab/scripted-job.ts';
 
-vi.mock('../../../services/lab/parallel/threads.ts', { spy: true });
+vi.mock('../../../services/common/threads/threads.ts', { spy: true });
 afterEach(() => vi.mocked(startWorker).mockReset());
 
 /** The job is interrupted once the parts up to `interruptAfter` have started. */
@@ -41,7 +41,7 @@ it('runs on the main thread if it has one thread, or if the system refuses all o
 });
 
 it('gives the share of a refused thread to the others', async () => {
-  const { startWorker: start } = await vi.importActual('../../../services/lab/parallel/threads.ts');
+  const { startWorker: start } = await vi.importActual('../../../services/common/threads/threads.ts');
   vi.mocked(startWorker).mockImplementation(refuseThread).mockImplementationOnce(start);
   expect((await run([{}, {}, {}])).results).toEqual(['0 on worker', '1 on worker', '2 on worker']);
 });

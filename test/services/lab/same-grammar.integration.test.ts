@@ -6,8 +6,8 @@ import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { findCluster } from '../../../services/lab/client/find.ts';
 import { runLab } from '../../../services/lab/program.ts';
 import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
-import { commandNames } from '../../../shared/simulation/scenario/command-names.ts';
-import { parseTimelineLine } from '../../../shared/simulation/scenario/timeline.ts';
+import { commandNames } from '../../../shared/scenarios/command-names.ts';
+import { parseTimelineLine } from '../../../shared/scenarios/timeline.ts';
 
 // No command may reach a real cluster.
 beforeAll(() => expect(findCluster(undefined).name).toBe('fake'));
@@ -45,7 +45,9 @@ vi.mock('../../../services/lab/client/console-client.ts', () => ({
 vi.mock('../../../services/lab/runner/timeline.ts', () => ({
   executeTimeline: async ({ timeline }) => void sent.push(...timeline),
 }));
-vi.mock('../../../services/lab/interrupts.ts', () => ({ createInterruptSignal: () => new AbortController().signal }));
+vi.mock('../../../services/common/cli/interrupts.ts', () => ({
+  createInterruptSignal: () => new AbortController().signal,
+}));
 
 beforeEach(() => {
   sent.length = 0;

@@ -1,9 +1,9 @@
 /** Scenarios of the simulator run as real processes, with the same checkers and expectations. */
 import { expect, it, vi } from 'vitest';
 import { runInRealTime } from '../../../services/lab/runner/real-time.ts';
-import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
-import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
-import { shareOfDay } from '../../tools/long/date.ts';
+import { scenarios } from '../../../shared/scenarios/catalog/index.ts';
+import { checkRun } from '../../../shared/scenarios/scenario.ts';
+import { shareOfDay } from '../../../tools/suites/long/date.ts';
 
 // Vitest sets its own MODE, which Lockstep must not read.
 vi.stubEnv('MODE', undefined);

@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { privateFolder } from '../../../services/lab/client/run-file.ts';
+import { privateFolder } from '../../../services/launcher/run-file.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
 
 /** `moduleLoadList` also has the parts of Node that Node loads by itself. */

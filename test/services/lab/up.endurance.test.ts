@@ -6,7 +6,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { privateFolder } from '../../../services/lab/client/run-file.ts';
+import { privateFolder } from '../../../services/launcher/run-file.ts';
 import { isAlive, runLockstep, spawnLockstep, up, waitForExit } from '../../helpers/integration/lab/command-line.ts';
 
 describe('stopping', () => {

@@ -8,6 +8,7 @@ import { fetchHistory, sendCommand } from '../../../services/lab/client/console-
 import { compareTerms, type Term } from '../../../shared/core/protocol.ts';
 import type { ElectionView, StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { shareOfDay } from '../../../tools/suites/long/date.ts';
 import {
   commandsOf,
   type ElectionOptions,
@@ -20,7 +21,6 @@ import {
 } from '../../helpers/integration/history-checks.ts';
 import { type TestCluster, up } from '../../helpers/integration/lab/command-line.ts';
 import { prepareHistory } from '../../helpers/prepare-history.ts';
-import { shareOfDay } from '../../tools/long/date.ts';
 
 interface Case {
   readonly what: string;

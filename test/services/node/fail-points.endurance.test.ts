@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 import { fetchState } from '../../../services/lab/client/console-client.ts';
-import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
-import { stateDirIn } from '../../../services/lab/launcher/environment.ts';
-import { launch } from '../../../services/lab/launcher/launcher.ts';
+import { clusterOf } from '../../../services/launcher/cluster.ts';
+import { stateDirIn } from '../../../services/launcher/environment.ts';
+import { launch } from '../../../services/launcher/launcher.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { untilAnswer } from '../../helpers/until.ts';
 

@@ -3,10 +3,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { shareOfDay } from '../../../tools/suites/long/date.ts';
 import { unexplainedViolations } from '../../helpers/integration/history-checks.ts';
 import { isAlive, runLockstep, type TestCluster, up } from '../../helpers/integration/lab/command-line.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
-import { shareOfDay } from '../../tools/long/date.ts';
 
 const env = { SETTLE_MS: '200', PYTHONDONTWRITEBYTECODE: '1' };
 const start = (part: string, file: string) =>

@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { fetchHistory, fetchState } from '../../../services/lab/client/console-client.ts';
-import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
-import { stateDirIn } from '../../../services/lab/launcher/environment.ts';
-import { launch } from '../../../services/lab/launcher/launcher.ts';
+import { clusterOf } from '../../../services/launcher/cluster.ts';
+import { stateDirIn } from '../../../services/launcher/environment.ts';
+import { launch } from '../../../services/launcher/launcher.ts';
 import { copyReleasedFolder } from '../../helpers/released-files.ts';
 import { until } from '../../helpers/until.ts';
 

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { privateFolder } from '../../../services/lab/client/run-file.ts';
+import { privateFolder } from '../../../services/launcher/run-file.ts';
 import { watch } from '../../helpers/integration/node/clients.ts';
 import { createLocalCluster, type Env, type LocalCluster } from '../../helpers/integration/node/local-cluster.ts';
 import { until } from '../../helpers/until.ts';

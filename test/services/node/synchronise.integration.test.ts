@@ -2,7 +2,7 @@
  * Nodes synchronise over real sockets, their error bounds are correct, and they send their whole history to a console.
  */
 import { afterEach, describe, expect, it } from 'vitest';
-import { ClockChecker } from '../../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../../shared/checkers/clock/clock.ts';
 import { ppm } from '../../../shared/core/time.ts';
 import { watch } from '../../helpers/integration/node/clients.ts';
 import {

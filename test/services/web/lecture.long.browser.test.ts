@@ -1,7 +1,7 @@
 /** The sizes of the pictures in Lecture, and of the text in Step through, on a projector and on two other screens. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
+import { clusterOf } from '../../../services/launcher/cluster.ts';
 import { encodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { showView } from '../../helpers/browser/navigation.ts';

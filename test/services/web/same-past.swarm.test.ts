@@ -5,19 +5,19 @@
  */
 
 import { expect, it } from 'vitest';
-import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
+import { clusterOf } from '../../../services/launcher/cluster.ts';
 import { overlapsOf } from '../../../services/web/data/analysis/overlaps.ts';
 import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { stream } from '../../../shared/core/random.ts';
+import { writeHistorySpan } from '../../../shared/histories/file/history.ts';
+import { replayOf } from '../../../shared/histories/replay/replay.ts';
 import { recordHeal, recordLinkFault } from '../../../shared/monitor/commands/fault-records.ts';
 import { recordProcessFault } from '../../../shared/monitor/commands/process-commands.ts';
-import { Journal } from '../../../shared/monitor/journal/journal.ts';
+import { Journal } from '../../../shared/monitor/facts/journal.ts';
 import { RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
 import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
-import { writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
-import { replayOf } from '../../../shared/simulation/replay/replay.ts';
-import { endOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { endOf } from '../../../shared/scenarios/scenario.ts';
 import { deliverRequest } from '../../../shared/simulation/simulator/inject.ts';
 import { parseHistory, playInWebUi } from '../../helpers/released-history.ts';
 import { amount, swarm } from '../../helpers/swarm/swarm.ts';

@@ -3,8 +3,8 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { decodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
 import { parseUrlState } from '../../../services/web/data/state/url-state.ts';
-import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
-import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { scenarios } from '../../../shared/scenarios/catalog/index.ts';
+import type { Scenario } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { open, opened, shortLab, site } from '../../helpers/browser/site-pages.ts';
 

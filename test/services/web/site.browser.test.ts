@@ -11,8 +11,8 @@ import type { RunResult } from '../../../services/web/data/simulation/experiment
 import { encodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
 import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
 import { parseUrlState } from '../../../services/web/data/state/url-state.ts';
-import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
-import { checkRun, type Run } from '../../../shared/simulation/scenario/scenario.ts';
+import { scenarios } from '../../../shared/scenarios/catalog/index.ts';
+import { checkRun, type Run } from '../../../shared/scenarios/scenario.ts';
 import { digestOf } from '../../../shared/simulation/simulator/digest.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';

@@ -1,10 +1,10 @@
 /** A page that the browser translates says the same as one that it does not. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { shareOfDay } from '../../../tools/suites/long/date.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { answerOn, fieldOf, press } from '../../helpers/browser/exercises.ts';
 import { startSimulated } from '../../helpers/browser/simulated.ts';
 import { findDifferences, showOriginal, translate, translators } from '../../helpers/browser/translator.ts';
-import { shareOfDay } from '../../tools/long/date.ts';
 
 let browser;
 beforeAll(async () => {

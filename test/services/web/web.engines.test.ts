@@ -1,8 +1,9 @@
 /** The web UI in Firefox and WebKit: the main views, and everything in which these engines differ from Chromium. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { encodeAssignment } from '../../../services/web/coursework/assignment/url.ts';
 import { decodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
 import { parseUrlState } from '../../../services/web/data/state/url-state.ts';
-import { encodeAssignment } from '../../../services/web/views/editor/assignment/url.ts';
+import { shareOfDay } from '../../../tools/suites/long/date.ts';
 import { bullyInJavaScript } from '../../helpers/browser/code-view.ts';
 import { type SimulatedLab, startSimulated } from '../../helpers/browser/simulated.ts';
 import { type Site, serveSite } from '../../helpers/browser/site.ts';
@@ -11,7 +12,6 @@ import { blankColumnsOfDiagram, checkProgram, openEditor, pasteClipboard } from 
 import { startWebKit } from '../../helpers/engines/webkit.ts';
 import { type BrowserWindow, windowOf } from '../../helpers/engines/window.ts';
 import { lecturersFolder } from '../../programs/lecturers-folder.ts';
-import { shareOfDay } from '../../tools/long/date.ts';
 
 let site: Site;
 let lab: SimulatedLab;

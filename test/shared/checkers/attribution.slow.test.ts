@@ -8,7 +8,7 @@ import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { nodeId } from '../../../shared/core/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
 import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
-import { checkRun, type Scenario, type TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
+import { checkRun, type Scenario, type TimelineEntry } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];

@@ -1,8 +1,8 @@
 /** If an assumption of a correct algorithm is broken, the verdict names the assumption and is never `bug`. */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
-import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../shared/scenarios/file/reader.ts';
+import { checkRun } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 function verdictOn(invariant: string, fields: object) {

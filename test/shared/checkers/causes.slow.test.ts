@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { causesOf, nameCauses } from '../../../shared/checkers/verdict.ts';
 import { parseDelay } from '../../../shared/runtime/faults/delay.ts';
-import { checkRun, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { checkRun, verdictsOf } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { measureElection } from '../../helpers/sim/measure.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';

@@ -1,7 +1,7 @@
 /** Every cause that a verdict gives, at any second of a random run, has happened. */
 import { expect, it } from 'vitest';
 import { stream } from '../../../shared/core/random.ts';
-import { checkerOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { checkerOf } from '../../../shared/scenarios/scenario.ts';
 import { randomCluster } from '../../../shared/simulation/simulator/random-cluster.ts';
 import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';

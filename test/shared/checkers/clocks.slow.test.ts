@@ -4,11 +4,11 @@ import { berkeley, defaults } from '../../../shared/algorithms/clocks/berkeley/b
 import { mutants } from '../../../shared/algorithms/clocks/berkeley/mutants.ts';
 import { alterSentMessages, mutateSteps } from '../../../shared/algorithms/clocks/mutant.ts';
 import { ppm, seconds } from '../../../shared/core/time.ts';
-import { writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
-import { scenarioConfigOf } from '../../../shared/simulation/formats/run-record.ts';
-import { checkReplay, replayOf } from '../../../shared/simulation/replay/replay.ts';
-import { outlier } from '../../../shared/simulation/scenario/catalog/clock/averaging.ts';
-import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
+import { writeHistorySpan } from '../../../shared/histories/file/history.ts';
+import { scenarioConfigOf } from '../../../shared/histories/file/run-record.ts';
+import { checkReplay, replayOf } from '../../../shared/histories/replay/replay.ts';
+import { outlier } from '../../../shared/scenarios/catalog/clock/averaging.ts';
+import { checkRun } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { parseHistory } from '../../helpers/released-history.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';

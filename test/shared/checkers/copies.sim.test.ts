@@ -5,8 +5,8 @@ import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { Copies } from '../../../shared/checkers/copies.ts';
 import { duplicateWindow } from '../../../shared/checkers/limits.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { checkRun } from '../../../shared/scenarios/scenario.ts';
 import { figuresOf } from '../../../shared/simulation/report/figures.ts';
-import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 

@@ -2,12 +2,12 @@
  * Tests that checkers give the same verdicts whether they share a dispatcher or not, also across faults and switches.
  */
 import { expect, it } from 'vitest';
-import { ClockChecker } from '../../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../../shared/checkers/clock/clock.ts';
 import { Dispatcher } from '../../../shared/checkers/dispatcher.ts';
-import { ElectionChecker } from '../../../shared/checkers/election.ts';
-import { MutexChecker } from '../../../shared/checkers/mutex.ts';
+import { ElectionChecker } from '../../../shared/checkers/election/election.ts';
+import { MutexChecker } from '../../../shared/checkers/mutex/mutex.ts';
 import { ppm } from '../../../shared/core/time.ts';
-import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
+import { readScenario } from '../../../shared/scenarios/file/reader.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 const createCheckers = (dispatcher?: Dispatcher) => [

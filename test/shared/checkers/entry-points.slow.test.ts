@@ -3,7 +3,7 @@
  * for more clusters.
  */
 import { expect, it } from 'vitest';
-import { checkerOf, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { checkerOf, verdictsOf } from '../../../shared/scenarios/scenario.ts';
 import { randomCluster } from '../../../shared/simulation/simulator/random-cluster.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { verdictsAtEntryPoints } from '../../helpers/sim/entry-points.ts';

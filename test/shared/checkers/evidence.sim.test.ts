@@ -1,7 +1,7 @@
 /** A run does not pass unless something was checked: `clock.progress`, and no `holds` without evidence. */
 import { describe, expect, it } from 'vitest';
-import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
-import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../shared/scenarios/file/reader.ts';
+import { checkRun } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 function runAndCheck(fields: object) {

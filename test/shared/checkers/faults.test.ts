@@ -1,7 +1,7 @@
 /** Tests which faults explain a false suspicion or disturb a cluster, and for how long. */
 import { expect, it } from 'vitest';
 import { Dispatcher } from '../../../shared/checkers/dispatcher.ts';
-import { checkerOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { checkerOf } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 

@@ -1,11 +1,11 @@
 /** Tests the verdicts on locks and elections: their time limits, their causes, and what they say about the present. */
 import { describe, expect, it } from 'vitest';
-import { findBugs } from '../../../services/lab/mutants/mutant.ts';
-import { type Mutation, mutateEffects, mutateInputs, mutateMessages } from '../../../services/lab/mutants/mutations.ts';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
 import { microseconds, seconds, type TrueTime } from '../../../shared/core/time.ts';
-import { checkerOf, checkRun, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { checkerOf, checkRun, verdictsOf } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { findBugs } from '../../../tools/mutants/mutant.ts';
+import { type Mutation, mutateEffects, mutateInputs, mutateMessages } from '../../../tools/mutants/mutations.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 
 const withLedger = { a: {}, b: {}, c: {}, ledger: { role: 'ledger' } };

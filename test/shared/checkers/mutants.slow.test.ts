@@ -1,9 +1,9 @@
 /** In a whole cluster, every mutant is caught by its invariant. The same cluster without the mutant shows no bug. */
 import { expect, it } from 'vitest';
-import { mutants } from '../../../services/lab/mutants/index.ts';
-import { findAlarms, findBugs } from '../../../services/lab/mutants/mutant.ts';
 import { electionNames } from '../../../shared/algorithms/elections/index.ts';
 import { lockNames } from '../../../shared/algorithms/locks/index.ts';
+import { mutants } from '../../../tools/mutants/index.ts';
+import { findAlarms, findBugs } from '../../../tools/mutants/mutant.ts';
 
 it.each(mutants)('$name: $says', (mutant) => {
   expect(findBugs(mutant).map(({ rule }) => rule)).toContain(mutant.rule);

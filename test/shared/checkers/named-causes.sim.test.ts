@@ -1,6 +1,6 @@
 /** A cause begins before its effect, and concerns the nodes of the violation. */
 import { describe, expect, it } from 'vitest';
-import { checkRun, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { checkRun, verdictsOf } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 import { checkCauses } from '../../helpers/swarm/cause-oracle.ts';

@@ -1,7 +1,7 @@
 /** Tests that a correct algorithm gets neither `bug` nor `inconclusive`, and that a verdict names the real cause. */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import { verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { verdictsOf } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 

@@ -6,9 +6,9 @@ import { parseEdit, prepareExperiment } from '../../../services/web/data/simulat
 import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
 import { between, pick, stream } from '../../../shared/core/random.ts';
-import { writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
-import { checkReplay, replayOf } from '../../../shared/simulation/replay/replay.ts';
-import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
+import { writeHistorySpan } from '../../../shared/histories/file/history.ts';
+import { checkReplay, replayOf } from '../../../shared/histories/replay/replay.ts';
+import { scenarios } from '../../../shared/scenarios/catalog/index.ts';
 import { randomCluster } from '../../../shared/simulation/simulator/random-cluster.ts';
 import { parseHistory, playInWebUi } from '../../helpers/released-history.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';

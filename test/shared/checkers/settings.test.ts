@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { electionNames } from '../../../shared/algorithms/elections/index.ts';
 import { findSettingsConflicts } from '../../../shared/checkers/settings.ts';
 import { delaysOf } from '../../../shared/runtime/tuning.ts';
-import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
-import { configOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../shared/scenarios/file/reader.ts';
+import { configOf } from '../../../shared/scenarios/scenario.ts';
 
 function conflictsOf(fields: object): readonly string[] {
   const read = readScenario({ lockstep: 2, name: 'settings', nodes: 3, ...fields });

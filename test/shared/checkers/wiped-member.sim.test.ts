@@ -1,6 +1,6 @@
 /** In safe mode, a member that has lost its disk waits before it votes, even for itself. */
 import { expect, it } from 'vitest';
-import { verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { verdictsOf } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../helpers/sim/scenario-of.ts';
 

@@ -7,9 +7,9 @@ import {
   programFamilyOf,
   selectsMessage,
 } from '../../../shared/core/message-names.ts';
+import { describeEvent } from '../../../shared/formats/transcript.ts';
 import { MessageCounter } from '../../../shared/runtime/driver/counts.ts';
 import { parseLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
-import { describeEvent } from '../../../shared/simulation/report/transcript.ts';
 
 describe('the name of a message', () => {
   it.each([

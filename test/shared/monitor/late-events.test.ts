@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { NodeStream } from '../../../shared/monitor/node-stream.ts';
+import { NodeStream } from '../../../shared/monitor/nodes/node-stream.ts';
 
 it('gives the checkers a late event at their own time, and says when it happened', () => {
   const node = { id: 1, name: 'kmc', role: 'member', state: 'running', connected: true, stateSinceUs: 0 };

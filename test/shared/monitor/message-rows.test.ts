@@ -2,8 +2,8 @@
 
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Messages } from '../../../services/web/data/history/messages.ts';
+import { messageColumns, messageRowOutcomes } from '../../../shared/monitor/facts/message-outcomes.ts';
 import type { ConsoleEvent } from '../../../shared/monitor/frames/live-frames.ts';
-import { messageColumns, messageRowOutcomes } from '../../../shared/monitor/frames/message-outcomes.ts';
 import { MessageRows } from '../../../shared/monitor/message-rows.ts';
 
 let rows: MessageRows;

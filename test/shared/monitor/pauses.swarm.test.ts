@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { defaults as berkeley } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { electionDefaults, type Mode } from '../../../shared/algorithms/elections/config.ts';
-import { ClockChecker } from '../../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../../shared/checkers/clock/clock.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
 import { between, type Random, stream } from '../../../shared/core/random.ts';

@@ -1,6 +1,6 @@
 /** The last election of a user's program, as the console reports it. */
 import { expect, it } from 'vitest';
-import { ElectionChecker } from '../../../shared/checkers/election.ts';
+import { ElectionChecker } from '../../../shared/checkers/election/election.ts';
 import { seconds } from '../../../shared/core/time.ts';
 import { toElectionView } from '../../../shared/monitor/last-election.ts';
 import { electionConfigOf } from '../../../shared/runtime/tuning.ts';

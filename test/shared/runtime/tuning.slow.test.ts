@@ -7,9 +7,9 @@ import { milliseconds, ppm, seconds, type TrueTime } from '../../../shared/core/
 import { constantDelay, p90DelayOf, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import { errorAt } from '../../../shared/runtime/oracle.ts';
 import { delaysOf, electionConfigOf, tuneForDelays } from '../../../shared/runtime/tuning.ts';
-import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
-import { toScenarioFile } from '../../../shared/simulation/scenario/file/writer.ts';
-import { checkRun, configOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../shared/scenarios/file/reader.ts';
+import { toScenarioFile } from '../../../shared/scenarios/file/writer.ts';
+import { checkRun, configOf, type Scenario } from '../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { randomScenario } from '../../helpers/swarm/scenario-generator.ts';
 

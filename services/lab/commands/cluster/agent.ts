@@ -12,13 +12,13 @@ import { WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../../../shared/core/backoff.ts';
 import { parseJson } from '../../../../shared/core/json.ts';
 import { processCommands } from '../../../../shared/monitor/commands/process-commands.ts';
+import { exitCodes, Failure, usageFailure } from '../../../common/cli/failure.ts';
+import { createInterruptSignal } from '../../../common/cli/interrupts.ts';
+import { serveConsoleRequests } from '../../../launcher/console-requests.ts';
+import type { TimedFaults } from '../../../launcher/timed-faults.ts';
 import { fetchState, OtherRelease } from '../../client/console-client.ts';
-import { serveConsoleRequests } from '../../client/console-requests.ts';
 import type { RunningCluster } from '../../client/find.ts';
 import { addClusterOptions, type ClusterFlags, openCluster } from '../../client/open.ts';
-import type { TimedFaults } from '../../client/timed-faults.ts';
-import { exitCodes, Failure, usageFailure } from '../../failure.ts';
-import { createInterruptSignal } from '../../interrupts.ts';
 import { TerminalOutput } from '../../terminal/output.ts';
 
 const examples = `

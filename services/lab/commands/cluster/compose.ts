@@ -2,14 +2,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { Failure, usageFailure } from '../../../common/cli/failure.ts';
+import { integerIn } from '../../../common/cli/options.ts';
 import { dockerFolder, isInstalled } from '../../../common/package.ts';
+import { addChecksum, uneditedFile } from '../../../common/user-files/file-kinds.ts';
+import { type FileKind, openOutput } from '../../../common/user-files/output.ts';
+import { maxLabMembers } from '../../../launcher/cluster.ts';
 import { formatEnvFile, generateComposeFile, withAbsolutePaths, withImage } from '../../compose/compose-file.ts';
 import { generateStackFile } from '../../compose/stack-file.ts';
-import { Failure, usageFailure } from '../../failure.ts';
-import { addChecksum, uneditedFile } from '../../file-kinds.ts';
-import { maxLabMembers } from '../../launcher/cluster.ts';
-import { integerIn } from '../../options.ts';
-import { type FileKind, openOutput } from '../../output.ts';
 
 const examples = `
 Examples:

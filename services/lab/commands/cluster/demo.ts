@@ -11,19 +11,19 @@ import { pluralise } from '../../../../shared/core/text/plural.ts';
 import type { ElectionView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { describeLastElection } from '../../../../shared/monitor/sentences/election-result.ts';
 import { areSynchronised } from '../../../../shared/runtime/sentences/sync-status.ts';
+import { exitCodes } from '../../../common/cli/failure.ts';
+import { exitWhenInterrupted } from '../../../common/cli/interrupts.ts';
+import { adaptCommands } from '../../../common/cli/invocation.ts';
+import { coloured, outputColumns, wrapForTerminal } from '../../../common/cli/text.ts';
 import { settingOf } from '../../../common/config/variables.ts';
 import { webUiUrl } from '../../../console/report.ts';
+import { clusterOf } from '../../../launcher/cluster.ts';
+import { type Launcher, launch } from '../../../launcher/launcher.ts';
+import { liveElectionTimeout } from '../../../launcher/scaled-intervals.ts';
+import { buildWebUi } from '../../../launcher/web-build.ts';
 import { fetchState } from '../../client/console-client.ts';
 import { fetchFirstRound } from '../../client/first-round.ts';
 import { waitForResult } from '../../client/wait.ts';
-import { exitCodes } from '../../failure.ts';
-import { exitWhenInterrupted } from '../../interrupts.ts';
-import { adaptCommands } from '../../invocation.ts';
-import { clusterOf } from '../../launcher/cluster.ts';
-import { type Launcher, launch } from '../../launcher/launcher.ts';
-import { liveElectionTimeout } from '../../launcher/scaled-intervals.ts';
-import { buildWebUi } from '../../launcher/web-build.ts';
-import { coloured, outputColumns, wrapForTerminal } from '../../terminal/text.ts';
 import { formatProblems, summariseHeld } from '../../terminal/verdicts.ts';
 
 const examples = `

@@ -1,17 +1,17 @@
 /** `lockstep doctor`: checks each requirement of Lockstep, and prints a fix for each one that is not met. */
 import { spawnSync } from 'node:child_process';
 import type { Command } from 'commander';
+import { exitCodes } from '../../../common/cli/failure.ts';
+import { coloured, outputColumns, wrapLine } from '../../../common/cli/text.ts';
 import { packageFolder } from '../../../common/package.ts';
-import { findRuns } from '../../client/run-file.ts';
+import { findBuildToolProblem } from '../../../installer/inspect.cjs';
+import { findFolderProblem } from '../../../installer/requirements.cjs';
+import { clusterOf } from '../../../launcher/cluster.ts';
+import { defaultConsolePort, defaultPortBase, findPortProblems, readPortVariable } from '../../../launcher/ports.ts';
+import { findRuns } from '../../../launcher/run-file.ts';
+import { webBuildState } from '../../../launcher/web-build.ts';
 import { check, type DoctorCheck } from '../../doctor/check.ts';
 import { checkDocker } from '../../doctor/docker.ts';
-import { exitCodes } from '../../failure.ts';
-import { findBuildToolProblem } from '../../install/inspect.cjs';
-import { clusterOf } from '../../launcher/cluster.ts';
-import { defaultConsolePort, defaultPortBase, findPortProblems, readPortVariable } from '../../launcher/ports.ts';
-import { webBuildState } from '../../launcher/web-build.ts';
-import { findFolderProblem } from '../../requirements.cjs';
-import { coloured, outputColumns, wrapLine } from '../../terminal/text.ts';
 
 const examples = `
 Examples:

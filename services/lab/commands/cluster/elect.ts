@@ -3,11 +3,11 @@
 import type { Command } from 'commander';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { describeLastElection } from '../../../../shared/monitor/sentences/election-result.ts';
-import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
+import { parseClusterCommand } from '../../../../shared/scenarios/command-parser.ts';
+import { Failure } from '../../../common/cli/failure.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { waitForResult } from '../../client/wait.ts';
-import { Failure } from '../../failure.ts';
 import { type CommandOutput, executeCommand, requireNodeView, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 

@@ -8,11 +8,11 @@ import { describeToken, formatToken } from '../../../../shared/core/protocol.ts'
 import { describeDuration } from '../../../../shared/core/text/duration.ts';
 import { parseDuration, seconds } from '../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
-import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
+import { parseClusterCommand } from '../../../../shared/scenarios/command-parser.ts';
+import { Failure } from '../../../common/cli/failure.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
 import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { waitForResult } from '../../client/wait.ts';
-import { Failure } from '../../failure.ts';
 import { type CommandOutput, executeCommand, requireNodeView, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 

@@ -1,42 +1,42 @@
 /** `lockstep export`: writes a history for another program, from a history file or from the running cluster. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { Duration } from '../../../../shared/core/time.ts';
-import { type HistoryEvent, isNote } from '../../../../shared/runtime/history.ts';
 import {
   type Excerpt,
   type ExportedNode,
   eventsInSpan,
   isExported,
   type StartExportFold,
-} from '../../../../shared/simulation/exports/excerpt.ts';
+} from '../../../../shared/histories/exports/excerpt.ts';
 import {
   type ExportFormat,
   type ExportFormatName,
   exportFormatNames,
   exportFormats,
-} from '../../../../shared/simulation/exports/formats.ts';
-import { MessageFilter } from '../../../../shared/simulation/exports/message-filter.ts';
-import { type HistoryHeader, inTimeOrder, writeHistorySpan } from '../../../../shared/simulation/formats/history.ts';
-import { nodesIn } from '../../../../shared/simulation/replay/guess.ts';
-import { checkedEntries } from '../../../../shared/simulation/replay/inferred-events.ts';
+} from '../../../../shared/histories/exports/formats.ts';
+import { MessageFilter } from '../../../../shared/histories/exports/message-filter.ts';
+import { type HistoryHeader, inTimeOrder, writeHistorySpan } from '../../../../shared/histories/file/history.ts';
+import { nodesIn } from '../../../../shared/histories/replay/guess.ts';
+import { checkedEntries } from '../../../../shared/histories/replay/inferred-events.ts';
+import { type HistoryEvent, isNote } from '../../../../shared/runtime/history.ts';
+import { Failure, usageFailure } from '../../../common/cli/failure.ts';
+import { type LongTask, runLongTask } from '../../../common/cli/long-task.ts';
+import { integerIn, parseDurationOption } from '../../../common/cli/options.ts';
+import { fileKinds } from '../../../common/user-files/file-kinds.ts';
+import { openOutput, printLines, refuseToOverwrite } from '../../../common/user-files/output.ts';
+import { Spool } from '../../../common/user-files/spool.ts';
 import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
 import { addClusterOptions, type ClusterFlags, openCluster } from '../../client/open.ts';
-import { Failure, usageFailure } from '../../failure.ts';
-import { fileKinds } from '../../file-kinds.ts';
-import { type LongTask, runLongTask } from '../../long-task.ts';
-import { integerIn, parseDurationOption } from '../../options.ts';
-import { openOutput, printLines, refuseToOverwrite } from '../../output.ts';
-import { exportRun, type RunFlags } from '../../run-export.ts';
-import { commonSpan, withCommands } from '../../runner/collected-history.ts';
-import { loadHistory } from '../../runner/history-file.ts';
+import { loadHistory } from '../../history/history-file.ts';
 import {
   forEachEvent,
   type HistoryStream,
   pauseOrThrow,
   progressOf,
   withHistoryStream,
-} from '../../runner/history-stream.ts';
-import { Spool } from '../../spool.ts';
+} from '../../history/history-stream.ts';
+import { exportRun, type RunFlags } from '../../history/run-export.ts';
+import { commonSpan, withCommands } from '../../runner/collected-history.ts';
 
 /** These formats always have the whole run. */
 const wholeFormats = {

@@ -3,12 +3,12 @@
 import type { Command } from 'commander';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
+import { exitCodes } from '../../../common/cli/failure.ts';
+import { coloured, type Layout, outputColumns, wrapForTerminal, wrapLine } from '../../../common/cli/text.ts';
 import { formatProgramFailures } from '../../../common/program-failure.ts';
 import { fetchState } from '../../client/console-client.ts';
 import { addLiveOptions, type LiveFlags, openCluster } from '../../client/open.ts';
-import { exitCodes } from '../../failure.ts';
 import { formatStatus, formatStatusTable } from '../../terminal/table.ts';
-import { coloured, type Layout, outputColumns, wrapForTerminal, wrapLine } from '../../terminal/text.ts';
 
 const examples = `
 Examples:

@@ -3,11 +3,11 @@ import { type Command, Option } from 'commander';
 import type { SetupView } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { Choice } from '../../../../shared/runtime/node/setup.ts';
 import { formatChoice, switchArguments, switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
-import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
+import { parseClusterCommand } from '../../../../shared/scenarios/command-parser.ts';
+import { usageFailure } from '../../../common/cli/failure.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { waitForResult } from '../../client/wait.ts';
-import { usageFailure } from '../../failure.ts';
 import { executeCommand, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 

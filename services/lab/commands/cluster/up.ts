@@ -7,6 +7,11 @@
 
 import { type Command, Option } from 'commander';
 import { runnable } from '../../../../shared/runtime/node/switch-arguments.ts';
+import { cannotStart, exitCodes, usageFailure } from '../../../common/cli/failure.ts';
+import { onInterrupt } from '../../../common/cli/interrupts.ts';
+import { adaptCommands } from '../../../common/cli/invocation.ts';
+import { integerIn, parseSeedOption } from '../../../common/cli/options.ts';
+import { isInteractive } from '../../../common/cli/terminal.ts';
 import { validateElection } from '../../../common/config/elections.ts';
 import {
   programConfig,
@@ -16,21 +21,16 @@ import {
   validateProgramPart,
 } from '../../../common/config/program.ts';
 import { defaultMutex, mutexChoices, readVariables, settingOf } from '../../../common/config/variables.ts';
-import { runsFolderOf } from '../../client/run-file.ts';
-import { cannotStart, exitCodes, usageFailure } from '../../failure.ts';
-import { onInterrupt } from '../../interrupts.ts';
-import { adaptCommands } from '../../invocation.ts';
-import { clusterOf, maxLabMembers, minLabMembers } from '../../launcher/cluster.ts';
-import { assignToHosts, emulatedTrueTime } from '../../launcher/emulated-hosts.ts';
-import { definedVariables, type LaunchSettings } from '../../launcher/environment.ts';
-import { type Launcher, launch, type UnexpectedExit } from '../../launcher/launcher.ts';
-import { requireWorkingProgram } from '../../launcher/own-program.ts';
-import { defaultConsolePort, defaultPortBase, readPortVariable } from '../../launcher/ports.ts';
-import { liveElectionTimeout, scaleIntervals } from '../../launcher/scaled-intervals.ts';
-import { readSettings } from '../../launcher/settings.ts';
-import { buildWebUi, webBuildState } from '../../launcher/web-build.ts';
-import { integerIn, parseSeedOption } from '../../options.ts';
-import { isInteractive } from '../../terminal/terminal.ts';
+import { clusterOf, maxLabMembers, minLabMembers } from '../../../launcher/cluster.ts';
+import { assignToHosts, emulatedTrueTime } from '../../../launcher/emulated-hosts.ts';
+import { definedVariables, type LaunchSettings } from '../../../launcher/environment.ts';
+import { type Launcher, launch, type UnexpectedExit } from '../../../launcher/launcher.ts';
+import { requireWorkingProgram } from '../../../launcher/own-program.ts';
+import { defaultConsolePort, defaultPortBase, readPortVariable } from '../../../launcher/ports.ts';
+import { runsFolderOf } from '../../../launcher/run-file.ts';
+import { liveElectionTimeout, scaleIntervals } from '../../../launcher/scaled-intervals.ts';
+import { readSettings } from '../../../launcher/settings.ts';
+import { buildWebUi, webBuildState } from '../../../launcher/web-build.ts';
 import { createLogView } from '../../up/log-view.ts';
 import { createTableView } from '../../up/table-view.ts';
 import { followState } from '../../up/view.ts';

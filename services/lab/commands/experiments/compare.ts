@@ -8,6 +8,7 @@ import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { nemesisKinds } from '../../../../shared/runtime/faults/nemesis.ts';
 import { familyOfMessage } from '../../../../shared/runtime/node/catalogue.ts';
 import { choices } from '../../../../shared/runtime/wire/wire.ts';
+import type { Scenario } from '../../../../shared/scenarios/scenario.ts';
 import {
   type ComparisonSettings,
   comparisonDefaults,
@@ -17,14 +18,13 @@ import {
 } from '../../../../shared/simulation/report/comparison.ts';
 import type { Figures } from '../../../../shared/simulation/report/figures.ts';
 import { formatComparison } from '../../../../shared/simulation/report/side-by-side.ts';
-import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
-import { exitCodes, usageFailure } from '../../failure.ts';
-import { clusterOf } from '../../launcher/cluster.ts';
-import { runLongTask } from '../../long-task.ts';
-import { integerIn, listOf, parseSeedOption, parseSpanOption } from '../../options.ts';
+import { exitCodes, usageFailure } from '../../../common/cli/failure.ts';
+import { runLongTask } from '../../../common/cli/long-task.ts';
+import { integerIn, listOf, parseSeedOption, parseSpanOption } from '../../../common/cli/options.ts';
+import { chooseThreadCount, createJobsOption, type JobsFlag, jobsOf } from '../../../common/threads/threads.ts';
+import { clusterOf } from '../../../launcher/cluster.ts';
 import { job } from '../../parallel/compare-job.ts';
 import { runJob } from '../../parallel/run-job.ts';
-import { chooseThreadCount, createJobsOption, type JobsFlag, jobsOf } from '../../parallel/threads.ts';
 
 interface Flags extends JobsFlag, ComparisonSettings {
   readonly election?: readonly Algorithm[];

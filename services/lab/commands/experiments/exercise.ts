@@ -9,7 +9,7 @@ import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { listChoices } from '../../../../shared/core/text/names.ts';
 import { formatTable } from '../../../../shared/core/text/table.ts';
 import { isTimeUnit } from '../../../../shared/core/time.ts';
-import { type Run, verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { type Run, verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import {
   addValue,
@@ -29,17 +29,17 @@ import {
 } from '../../../../shared/teaching/exercises/index.ts';
 import { writeReport } from '../../../../shared/teaching/exercises/report.ts';
 import type { Solution, Task } from '../../../../shared/teaching/exercises/types.ts';
+import { exitCodes, Failure, usageFailure } from '../../../common/cli/failure.ts';
+import { exitWhenInterrupted } from '../../../common/cli/interrupts.ts';
+import { adaptCommands } from '../../../common/cli/invocation.ts';
+import { oneOf } from '../../../common/cli/options.ts';
+import { wrapForTerminal } from '../../../common/cli/text.ts';
 import { version } from '../../../common/package.ts';
+import { fileKinds } from '../../../common/user-files/file-kinds.ts';
+import { type Output, openOutput, tryToWrite } from '../../../common/user-files/output.ts';
 import { formatRemarks, readInput, remarksToJson } from '../../exercise/input.ts';
 import { addProgramOptions, describeReport, type ProgramFlags, programOf } from '../../exercise/options.ts';
-import { exitCodes, Failure, usageFailure } from '../../failure.ts';
-import { fileKinds } from '../../file-kinds.ts';
-import { exitWhenInterrupted } from '../../interrupts.ts';
-import { adaptCommands } from '../../invocation.ts';
-import { oneOf } from '../../options.ts';
-import { type Output, openOutput, tryToWrite } from '../../output.ts';
 import { type Runtime, runtimeNames, runtimePhrases } from '../../runner/runtime-names.ts';
-import { wrapForTerminal } from '../../terminal/text.ts';
 
 const all = { ...exercises, ...calculations };
 type Name = keyof typeof all;

@@ -1,16 +1,16 @@
 /** `lockstep replay` checks a recorded history again, and `lockstep diff` compares two histories. */
 import { type Command, Option } from 'commander';
 import type { Duration } from '../../../../shared/core/time.ts';
+import type { Scenario } from '../../../../shared/scenarios/scenario.ts';
 import { type Figures, FiguresFold } from '../../../../shared/simulation/report/figures.ts';
 import { formatComparison } from '../../../../shared/simulation/report/side-by-side.ts';
-import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
-import { exitCodes, usageFailure } from '../../failure.ts';
-import { parseDurationOption } from '../../options.ts';
-import { printLines } from '../../output.ts';
-import { loadHistory } from '../../runner/history-file.ts';
-import { withHistoryStream } from '../../runner/history-stream.ts';
+import { exitCodes, usageFailure } from '../../../common/cli/failure.ts';
+import { parseDurationOption } from '../../../common/cli/options.ts';
+import { printLines } from '../../../common/user-files/output.ts';
+import { loadHistory } from '../../history/history-file.ts';
+import { withHistoryStream } from '../../history/history-stream.ts';
+import { checkStream, planStream } from '../../history/replay-stream.ts';
 import { formatPartialNotice, interruptedEarly } from '../../runner/partial.ts';
-import { checkStream, planStream } from '../../runner/replay-stream.ts';
 import { loadScenario, parseScenarioArgument } from '../../runner/scenario-argument.ts';
 
 interface Flags {
@@ -115,7 +115,7 @@ const measure = (path: string, flags: Flags): Promise<Figures> =>
 async function showInWebUi(path: string, { from, until }: Flags): Promise<void> {
   if (from !== undefined && (until === undefined || from >= until)) throw usageFailure('--from needs a later --until');
   const history = { path, ...loadHistory(path) };
-  const { serveHistory } = await import('../../runner/history-server.ts');
+  const { serveHistory } = await import('../../history/history-server.ts');
   const url = await serveHistory(history, until === undefined ? undefined : { fromUs: from ?? 0, untilUs: until });
   console.log(`Open this URL in your browser. Press Ctrl-C when you are done.\n${url}`);
 }

@@ -2,15 +2,16 @@
 
 import { Argument, type Command, Option } from 'commander';
 import { elapsed } from '../../../../shared/core/time.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import type { Scenario } from '../../../../shared/scenarios/scenario.ts';
+import { exitCodeOfEndlessRun, exitCodes, Failure } from '../../../common/cli/failure.ts';
+import { runLongTask } from '../../../common/cli/long-task.ts';
+import { parseSeedOption, parseTimeoutOption } from '../../../common/cli/options.ts';
 import { optimiseSparingly, withSmallHeap } from '../../../common/engine.ts';
-import { listProgramFiles } from '../../check/inputs.ts';
-import { exitCodeOfEndlessRun, exitCodes, Failure } from '../../failure.ts';
-import { fileKinds } from '../../file-kinds.ts';
-import { runLongTask } from '../../long-task.ts';
-import { parseSeedOption, parseTimeoutOption } from '../../options.ts';
-import { type Output, openOutput, printLines } from '../../output.ts';
+import { fileKinds } from '../../../common/user-files/file-kinds.ts';
+import { type Output, openOutput, printLines } from '../../../common/user-files/output.ts';
+import { Spool } from '../../../common/user-files/spool.ts';
+import { listProgramFiles } from '../../../grader/check/inputs.ts';
 import { HistoryWriter } from '../../runner/history-writer.ts';
 import { cutRun, formatPartialNotice } from '../../runner/partial.ts';
 import { startPlayback } from '../../runner/play.ts';
@@ -18,7 +19,6 @@ import { RunReport } from '../../runner/run-report.ts';
 import { type Runtime, runtimeNames, runtimePhrases } from '../../runner/runtime-names.ts';
 import { loadScenario, parseScenarioArgument } from '../../runner/scenario-argument.ts';
 import { applyProgramFlags, type ProgramFlags } from '../../runner/with-program.ts';
-import { Spool } from '../../spool.ts';
 
 interface Flags extends ProgramFlags {
   readonly on: Runtime;

@@ -4,10 +4,10 @@
 
 import { Argument, type Command } from 'commander';
 import { formatTable } from '../../../../shared/core/text/table.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
-import { adaptCommands } from '../../invocation.ts';
-import { oneOf } from '../../options.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import type { Scenario } from '../../../../shared/scenarios/scenario.ts';
+import { adaptCommands } from '../../../common/cli/invocation.ts';
+import { oneOf } from '../../../common/cli/options.ts';
 
 const examples = `
 Examples:
@@ -54,6 +54,6 @@ const notes = [
 
 async function formatScenario(scenario: Scenario, json: boolean): Promise<string> {
   // The YAML library is slow to load, and the list does not need it.
-  const { toScenarioFile, writeScenario } = await import('../../../../shared/simulation/scenario/file/writer.ts');
+  const { toScenarioFile, writeScenario } = await import('../../../../shared/scenarios/file/writer.ts');
   return json ? JSON.stringify(toScenarioFile(scenario)) : writeScenario(scenario, notes.map(adaptCommands)).trimEnd();
 }

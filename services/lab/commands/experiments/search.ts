@@ -11,11 +11,13 @@ import type { BuiltInLock } from '../../../../shared/algorithms/locks/index.ts';
 import { type NodeId, nodeId } from '../../../../shared/core/protocol.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { milliseconds } from '../../../../shared/core/time.ts';
+import { scenarioFormat } from '../../../../shared/formats/version.ts';
 import { locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
 import { choices, isVariant, whichIsSafe } from '../../../../shared/runtime/wire/wire.ts';
-import { scenarioFormat } from '../../../../shared/simulation/formats/version.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
 import { searchElection } from '../../../../shared/simulation/model-check/elections.ts';
 import type { Search, SearchResult } from '../../../../shared/simulation/model-check/explore.ts';
+import { findLockMutation, mutantNamesOf } from '../../../../shared/simulation/model-check/lock-mutants.ts';
 import {
   canModelCheck,
   type LockBounds,
@@ -25,15 +27,13 @@ import {
 import { searchRegister } from '../../../../shared/simulation/model-check/register.ts';
 import type { Timeline } from '../../../../shared/simulation/model-check/replay.ts';
 import { reproduce } from '../../../../shared/simulation/model-check/reproduce.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
+import { exitCodes, Failure, reasonOf, usageFailure } from '../../../common/cli/failure.ts';
+import { type LongTask, runLongTask } from '../../../common/cli/long-task.ts';
+import { integerIn, parseQuorumsOption, unusedOptionWarnings } from '../../../common/cli/options.ts';
 import { withSmallHeap } from '../../../common/engine.ts';
-import { exitCodes, Failure, reasonOf, usageFailure } from '../../failure.ts';
-import { addChecksum, uneditedFile } from '../../file-kinds.ts';
-import { type LongTask, runLongTask } from '../../long-task.ts';
-import { findLockMutation, mutantNamesOf } from '../../mutants/lock-lookup.ts';
-import { integerIn, parseQuorumsOption, unusedOptionWarnings } from '../../options.ts';
-import { openOutput } from '../../output.ts';
-import { memoryLimit } from '../../parallel/threads.ts';
+import { memoryLimit } from '../../../common/threads/threads.ts';
+import { addChecksum, uneditedFile } from '../../../common/user-files/file-kinds.ts';
+import { openOutput } from '../../../common/user-files/output.ts';
 
 const examples = `
 Examples:

@@ -11,7 +11,7 @@ import {
   combineElectionBatches,
   type MeasuredElection,
 } from '../../../../shared/simulation/simulator/measure-election.ts';
-import { usageFailure } from '../../failure.ts';
+import { usageFailure } from '../../../common/cli/failure.ts';
 import { type RunFlags, simulateRuns } from './simulate-runs.ts';
 
 export interface ElectionFlags extends RunFlags {

@@ -14,7 +14,7 @@ import {
   type MeasuredMutex,
   type TimeSummary,
 } from '../../../../shared/simulation/simulator/measure-mutex.ts';
-import { usageFailure } from '../../failure.ts';
+import { usageFailure } from '../../../common/cli/failure.ts';
 import { type RunFlags, simulateRuns } from './simulate-runs.ts';
 
 export interface MutexFlags extends RunFlags {

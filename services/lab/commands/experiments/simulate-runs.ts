@@ -3,11 +3,11 @@
 import { isFailure, type Verdict } from '../../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { sumOf } from '../../../../shared/simulation/simulator/batches.ts';
-import { exitCodes, usageFailure } from '../../failure.ts';
-import { runLongTask } from '../../long-task.ts';
+import { exitCodes, usageFailure } from '../../../common/cli/failure.ts';
+import { runLongTask } from '../../../common/cli/long-task.ts';
+import { chooseThreadCount, type JobsFlag, jobsOf } from '../../../common/threads/threads.ts';
 import { runJob } from '../../parallel/run-job.ts';
 import { type BatchResults, batchesOf, job, type Simulation } from '../../parallel/simulate-job.ts';
-import { chooseThreadCount, type JobsFlag, jobsOf } from '../../parallel/threads.ts';
 import { maxSteps } from '../../runner/simulated.ts';
 
 export interface RunFlags extends JobsFlag {

@@ -11,7 +11,7 @@ import type { ClockAlgorithmName } from '../../../../shared/runtime/node/node.ts
 import { choices } from '../../../../shared/runtime/wire/wire.ts';
 import { estimateClockSteps } from '../../../../shared/simulation/simulator/experiment-size.ts';
 import { combineClockBatches, type MeasuredClocks } from '../../../../shared/simulation/simulator/measure-clocks.ts';
-import { exitCodes, Failure } from '../../failure.ts';
+import { exitCodes, Failure } from '../../../common/cli/failure.ts';
 import {
   integerIn,
   numberIn,
@@ -21,8 +21,8 @@ import {
   parseSeedOption,
   parseSpanOption,
   unusedOptionWarnings,
-} from '../../options.ts';
-import { createJobsOption } from '../../parallel/threads.ts';
+} from '../../../common/cli/options.ts';
+import { createJobsOption } from '../../../common/threads/threads.ts';
 import { type ElectionFlags, simulateElection } from './simulate-election.ts';
 import { type MutexFlags, simulateMutex } from './simulate-mutex.ts';
 import { type RunFlags, simulateRuns } from './simulate-runs.ts';

@@ -7,11 +7,11 @@ import { programPartsOf } from '../../../../shared/core/program.ts';
 import { explainLinkFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import { formatLinkFaultArguments } from '../../../../shared/runtime/faults/link-fault-text.ts';
 import type { LinkCommandName, LinkFault } from '../../../../shared/runtime/faults/types.ts';
-import { optionsOf } from '../../../../shared/simulation/scenario/command-names.ts';
-import { parseFaultCommand } from '../../../../shared/simulation/scenario/fault-commands.ts';
+import { optionsOf } from '../../../../shared/scenarios/command-names.ts';
+import { parseFaultCommand } from '../../../../shared/scenarios/fault-commands.ts';
+import { usageFailure } from '../../../common/cli/failure.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
-import { usageFailure } from '../../failure.ts';
 import { type CommandOutput, executeCommand, replaceLeader, runOnCluster } from '../live.ts';
 
 interface CommandHelp {

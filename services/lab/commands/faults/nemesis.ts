@@ -10,14 +10,14 @@ import { explainLinkFault, explainNodeFault } from '../../../../shared/runtime/f
 import { nemesisKinds } from '../../../../shared/runtime/faults/nemesis.ts';
 import { profiles } from '../../../../shared/runtime/faults/profiles.ts';
 import { isLinkFault } from '../../../../shared/runtime/faults/types.ts';
-import type { FaultPlan } from '../../../../shared/simulation/scenario/command-parser.ts';
-import { isClusterRequest, type TimelineEntry } from '../../../../shared/simulation/scenario/scenario.ts';
-import { defaultPlanDuration, planFaults } from '../../../../shared/simulation/scenario/timeline.ts';
+import type { FaultPlan } from '../../../../shared/scenarios/command-parser.ts';
+import { isClusterRequest, type TimelineEntry } from '../../../../shared/scenarios/scenario.ts';
+import { defaultPlanDuration, planFaults } from '../../../../shared/scenarios/timeline.ts';
+import { createInterruptSignal } from '../../../common/cli/interrupts.ts';
 import { trueNow } from '../../../common/clock.ts';
 import { fetchState } from '../../client/console-client.ts';
 import type { RunningCluster } from '../../client/find.ts';
 import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
-import { createInterruptSignal } from '../../interrupts.ts';
 import { executeTimeline } from '../../runner/timeline.ts';
 import { type CommandOutput, requireNodeView, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';

@@ -5,11 +5,11 @@
 import type { Command } from 'commander';
 import { explainNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import type { NodeFault } from '../../../../shared/runtime/faults/types.ts';
-import { optionsOf } from '../../../../shared/simulation/scenario/command-names.ts';
-import { parseFaultCommand } from '../../../../shared/simulation/scenario/fault-commands.ts';
+import { optionsOf } from '../../../../shared/scenarios/command-names.ts';
+import { parseFaultCommand } from '../../../../shared/scenarios/fault-commands.ts';
+import { usageFailure } from '../../../common/cli/failure.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
-import { usageFailure } from '../../failure.ts';
 import { type CommandOutput, executeCommand, replaceLeader, requireNodeView, runOnCluster } from '../live.ts';
 
 interface CommandHelp {

@@ -11,11 +11,11 @@ import { entryWithinUs, holderWord, meansHolder } from '../../../../shared/monit
 import type { ProcessCommandName } from '../../../../shared/monitor/commands/process-commands.ts';
 import { explainNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import { undoActionOf } from '../../../../shared/runtime/faults/types.ts';
+import { Failure, usageFailure } from '../../../common/cli/failure.ts';
+import { createInterruptSignal } from '../../../common/cli/interrupts.ts';
 import { fetchState, sendCommand } from '../../client/console-client.ts';
 import type { RunningCluster } from '../../client/find.ts';
 import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
-import { Failure, usageFailure } from '../../failure.ts';
-import { createInterruptSignal } from '../../interrupts.ts';
 import { type CommandOutput, isLeaderWord, requireNodeView, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 

@@ -6,11 +6,11 @@
 import type { Command } from 'commander';
 import { describeSigned } from '../../../../shared/core/text/duration.ts';
 import { nodeNamer } from '../../../../shared/core/text/names.ts';
+import { Failure } from '../../../common/cli/failure.ts';
 import { firstRoundExplainer } from '../../../common/first-round.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
 import { addLiveOptions, type LiveFlags } from '../../client/open.ts';
 import { waitForResult } from '../../client/wait.ts';
-import { Failure } from '../../failure.ts';
 import { executeCommand, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 

@@ -12,26 +12,44 @@ import {
   type Failure,
   type Stage,
 } from '../../../../shared/teaching/assignments/types.ts';
+import { exitCodes, reasonOf, usageFailure } from '../../../common/cli/failure.ts';
+import { createInterruptSignal } from '../../../common/cli/interrupts.ts';
+import { findInvocation } from '../../../common/cli/invocation.ts';
+import { parseTimeoutOption } from '../../../common/cli/options.ts';
+import { createProgressLine } from '../../../common/cli/progress.ts';
 import { commandFromWords, formatCommand } from '../../../common/program/command.ts';
-import { programOf } from '../../../starter/kit.ts';
-import { type OpenedAssignment, openAssignment, openPackaged, readStarterFile } from '../../check/assignment.ts';
-import { checkBaselines } from '../../check/baselines.ts';
-import type { BuildResult } from '../../check/build.ts';
-import { formatFileSteps, formatReplayCommand } from '../../check/commands.ts';
-import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.ts';
-import { feedInput } from '../../check/feed-input.ts';
-import { listAssignmentFiles, listProgramFiles } from '../../check/inputs.ts';
-import { stageToJson } from '../../check/json.ts';
+import { jobsOf } from '../../../common/threads/threads.ts';
+import { fileKinds } from '../../../common/user-files/file-kinds.ts';
+import { type FileKind, locateOutputFolder, type Output, openOutput } from '../../../common/user-files/output.ts';
+import {
+  type OpenedAssignment,
+  openAssignment,
+  openPackaged,
+  readStarterFile,
+} from '../../../grader/check/assignment.ts';
+import { checkBaselines } from '../../../grader/check/baselines.ts';
+import type { BuildResult } from '../../../grader/check/build.ts';
+import { formatFileSteps, formatReplayCommand } from '../../../grader/check/commands.ts';
+import { type FailureFiles, writeFailureFiles } from '../../../grader/check/failure-files.ts';
+import { feedInput } from '../../../grader/check/feed-input.ts';
+import { listAssignmentFiles, listProgramFiles } from '../../../grader/check/inputs.ts';
+import { stageToJson } from '../../../grader/check/json.ts';
 import {
   addSharedOptions,
   chooseSeed,
   describeTimeLimit,
   programSettingsOf,
   type SharedFlags,
-} from '../../check/options.ts';
-import { formatGradescope, formatJunit, formatOutput } from '../../check/reports.ts';
-import { runCheck } from '../../check/run-check.ts';
-import { type CheckPlan, countPassed, initialResults, type StageResult, scoreOf } from '../../check/stages.ts';
+} from '../../../grader/check/options.ts';
+import { formatGradescope, formatJunit, formatOutput } from '../../../grader/check/reports.ts';
+import { runCheck } from '../../../grader/check/run-check.ts';
+import {
+  type CheckPlan,
+  countPassed,
+  initialResults,
+  type StageResult,
+  scoreOf,
+} from '../../../grader/check/stages.ts';
 import {
   formatAssignments,
   formatDetails,
@@ -40,16 +58,9 @@ import {
   formatStep,
   formatSummary,
   formatUsualMistakes,
-} from '../../check/text.ts';
-import { startTimeLimit } from '../../check/time-limit.ts';
-import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
-import { fileKinds } from '../../file-kinds.ts';
-import { createInterruptSignal } from '../../interrupts.ts';
-import { findInvocation } from '../../invocation.ts';
-import { parseTimeoutOption } from '../../options.ts';
-import { type FileKind, locateOutputFolder, type Output, openOutput } from '../../output.ts';
-import { jobsOf } from '../../parallel/threads.ts';
-import { createProgressLine } from '../../terminal/progress.ts';
+} from '../../../grader/check/text.ts';
+import { startTimeLimit } from '../../../grader/check/time-limit.ts';
+import { programOf } from '../../../starter/kit.ts';
 
 interface Flags extends SharedFlags {
   readonly stage?: string;

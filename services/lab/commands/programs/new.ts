@@ -10,13 +10,13 @@ import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { formatTable } from '../../../../shared/core/text/table.ts';
 import { mainFileName } from '../../../../shared/teaching/assignments/folder/fields.ts';
 import { studentsCopyOf } from '../../../../shared/teaching/assignments/folder/writer.ts';
+import { reasonOf, usageFailure } from '../../../common/cli/failure.ts';
+import { findInvocation } from '../../../common/cli/invocation.ts';
 import { formatCommand } from '../../../common/program/command.ts';
+import { type FileKind, openOutput } from '../../../common/user-files/output.ts';
+import { type OpenedAssignment, openAssignment, readStarterFile } from '../../../grader/check/assignment.ts';
 import { libraryOf, programOf, taskOf } from '../../../starter/kit.ts';
 import { type Language, languages } from '../../../starter/languages.ts';
-import { type OpenedAssignment, openAssignment, readStarterFile } from '../../check/assignment.ts';
-import { reasonOf, usageFailure } from '../../failure.ts';
-import { findInvocation } from '../../invocation.ts';
-import { type FileKind, openOutput } from '../../output.ts';
 
 const examples = `
 Examples:

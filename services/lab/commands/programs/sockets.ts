@@ -1,13 +1,13 @@
 /** `lockstep sockets`: runs Python socket programs unchanged, each with a different clock offset. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type Duration, explainDuration, milliseconds, parseDuration, seconds } from '../../../../shared/core/time.ts';
-import { exitCodes } from '../../failure.ts';
-import { createInterruptSignal } from '../../interrupts.ts';
-import { parseDurationOption, parseTimeoutOption } from '../../options.ts';
-import { readFaults } from '../../sockets/faults.ts';
-import { findPython, readPrograms } from '../../sockets/programs.ts';
-import { formatEnd, formatLine, formatStart, toJson } from '../../sockets/report.ts';
-import { type Line, SocketRun } from '../../sockets/run.ts';
+import { exitCodes } from '../../../common/cli/failure.ts';
+import { createInterruptSignal } from '../../../common/cli/interrupts.ts';
+import { parseDurationOption, parseTimeoutOption } from '../../../common/cli/options.ts';
+import { readFaults } from '../../../sockets/faults.ts';
+import { findPython, readPrograms } from '../../../sockets/programs.ts';
+import { formatEnd, formatLine, formatStart, toJson } from '../../../sockets/report.ts';
+import { type Line, SocketRun } from '../../../sockets/run.ts';
 
 const examples = `
 Examples:

@@ -1,7 +1,7 @@
 /** Finds the links that the active faults cut or degrade (with delay, loss and so on). */
 
 import type { FaultView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { shortenDurations } from '../../../../shared/simulation/scenario/text.ts';
+import { shortenDurations } from '../../../../shared/scenarios/text.ts';
 import type { LayoutNode } from './layout.ts';
 import type { Pair } from './structure.ts';
 

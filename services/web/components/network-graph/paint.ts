@@ -4,7 +4,7 @@
  */
 
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
-import { type Box, createLabelPlacer, placesAround, upwards } from '../../../../shared/simulation/diagram/labels.ts';
+import { type Box, createLabelPlacer, placesAround, upwards } from '../../../../shared/diagrams/labels.ts';
 import type { Message } from '../../data/history/messages.ts';
 import { colour } from '../../styles/colours.ts';
 import { lineOf, type Shape, shapeOf } from '../../styles/message-style.ts';

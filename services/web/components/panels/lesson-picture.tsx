@@ -1,8 +1,9 @@
 /** The picture of a step: a step diagram, a ring of nodes, or clocks on a number line or over time. */
+
+import { projectorFontSize } from '../../../../shared/diagrams/in-groups.ts';
 import { drawChart } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
 import { drawRing } from '../../../../shared/monitor/steps/draw-ring.ts';
 import type { ChartPicture, OffsetPicture, Picture } from '../../../../shared/monitor/steps/pictures.ts';
-import { projectorFontSize } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { fitFontSize, GroupDiagram, largeFontSizeFor, StepDiagram } from '../widgets/step-diagram.tsx';
 import { type Size, useSize } from '../widgets/use-size.ts';
 

@@ -1,7 +1,7 @@
 /** The time axis of the space-time diagram: ticks at round times, far enough apart for their labels. */
 
+import { niceStep } from '../../../../shared/diagrams/scale.ts';
 import { formatTimeOfDay } from '../../../../shared/monitor/sentences/format.ts';
-import { niceStep } from '../../../../shared/simulation/diagram/scale.ts';
 import { type Viewport, xOf } from '../../data/playback/viewport.ts';
 
 export interface AxisTick {

@@ -4,7 +4,7 @@
  */
 
 import { messageNameOf } from '../../../../shared/core/message-names.ts';
-import { type Box, createLabelPlacer, crosses } from '../../../../shared/simulation/diagram/labels.ts';
+import { type Box, createLabelPlacer, crosses } from '../../../../shared/diagrams/labels.ts';
 import type { BarKind } from '../../data/history/lanes.ts';
 import { type TimeSpan, type Viewport, xOf } from '../../data/playback/viewport.ts';
 import type { Point } from '../network-graph/layout.ts';

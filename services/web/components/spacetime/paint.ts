@@ -2,7 +2,7 @@
  * Paints a scene (one time span of the space-time diagram) on a canvas. `services/web/components/spacetime/scene.ts` computes its
  * content and layout. Each node has a horizontal line, its lane. Bars along the lane show the node's activities.
  */
-import { familyLines } from '../../../../shared/simulation/diagram/palette.ts';
+import { familyLines } from '../../../../shared/diagrams/palette.ts';
 import { colour } from '../../styles/colours.ts';
 import { families, type Line, lineOf } from '../../styles/message-style.ts';
 import type { AxisTick } from './axis.ts';

@@ -1,5 +1,5 @@
 /** The legend of the messages' line styles. Each entry is a button that shows or hides its messages. */
-import { familyLines } from '../../../../shared/simulation/diagram/palette.ts';
+import { familyLines } from '../../../../shared/diagrams/palette.ts';
 import { shownFamilies, toggleFamily } from '../../data/state/display.ts';
 import { families } from '../../styles/message-style.ts';
 

@@ -3,12 +3,12 @@
  * names of the nodes.
  */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { drawStepDiagram, namesWidthOf } from '../../../../shared/diagrams/draw.ts';
+import { layOutInGroups } from '../../../../shared/diagrams/in-groups.ts';
+import { layOutInOrder } from '../../../../shared/diagrams/in-order.ts';
+import { textWidth } from '../../../../shared/diagrams/labels.ts';
+import type { StepDiagram as Diagram, Lane, Layout } from '../../../../shared/diagrams/types.ts';
 import { type GroupPicture, minGroupsWidth } from '../../../../shared/monitor/steps/pictures.ts';
-import { drawStepDiagram, namesWidthOf } from '../../../../shared/simulation/diagram/draw.ts';
-import { layOutInGroups } from '../../../../shared/simulation/diagram/in-groups.ts';
-import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
-import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
-import type { StepDiagram as Diagram, Lane, Layout } from '../../../../shared/simulation/diagram/types.ts';
 import { type Size, useSize } from './use-size.ts';
 import './step-diagram.css';
 

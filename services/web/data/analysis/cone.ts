@@ -4,10 +4,10 @@
  * causal order of individual messages.
  */
 
+import { coneByVectors, coneOf, createSendFinder } from '../../../../shared/histories/causality.ts';
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { isNote } from '../../../../shared/runtime/history.ts';
-import { coneByVectors, coneOf, createSendFinder } from '../../../../shared/simulation/simulator/causality.ts';
 import type { Message } from '../history/messages.ts';
 
 export interface Cone {

@@ -1,10 +1,10 @@
 /** The web UI's HTTP requests to the console. */
 
+import type { HistoryHeader } from '../../../../shared/histories/file/history.ts';
+import type { RunInfo } from '../../../../shared/histories/file/run-record.ts';
 import type { TermGuard } from '../../../../shared/monitor/commands/refusals.ts';
 import type { ConsoleEvent, HistoryResponse } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { RunSummary } from '../../../../shared/monitor/frames/stored-runs.ts';
-import type { HistoryHeader } from '../../../../shared/simulation/formats/history.ts';
-import type { RunInfo } from '../../../../shared/simulation/formats/run-record.ts';
 import { takeToken } from './token.ts';
 
 const pageSize = 1_000;

@@ -3,7 +3,7 @@
  * only the journal's episodes.
  */
 import { effect, signal } from '@preact/signals';
-import type { Episode } from '../../../../shared/monitor/journal/episodes.ts';
+import type { Episode } from '../../../../shared/monitor/facts/episodes.ts';
 import { nameOf, openView, store, timeOfDay } from '../state/model.ts';
 import { onNavigation } from '../state/navigation.ts';
 import { parseUrlState } from '../state/url-state.ts';

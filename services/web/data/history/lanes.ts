@@ -2,8 +2,8 @@
 
 import { lastUpTo } from '../../../../shared/core/binary-search.ts';
 import { isSilent, type NodeState, type SilentState } from '../../../../shared/core/node-state.ts';
+import { type Bar, type BarKind, Bars, type SavedBars, startOf } from '../../../../shared/diagrams/bars.ts';
 import type { ConsoleEvent, FaultView, NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { type Bar, type BarKind, Bars, type SavedBars, startOf } from '../../../../shared/simulation/diagram/bars.ts';
 import { describeFault } from '../../text/faults.ts';
 import { retentionUs } from './series.ts';
 

@@ -1,8 +1,8 @@
 /** The individual messages of the last minutes with their outcomes, in order of sending. */
 
+import type { RecordedMessage } from '../../../../shared/monitor/facts/episodes.ts';
+import { messageColumns, messageRowOutcomes } from '../../../../shared/monitor/facts/message-outcomes.ts';
 import type { MessagesFrame } from '../../../../shared/monitor/frames/live-frames.ts';
-import { messageColumns, messageRowOutcomes } from '../../../../shared/monitor/frames/message-outcomes.ts';
-import type { RecordedMessage } from '../../../../shared/monitor/journal/episodes.ts';
 import { retentionUs, Series } from './series.ts';
 
 export interface Message extends RecordedMessage {

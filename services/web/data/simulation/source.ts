@@ -8,11 +8,11 @@
 
 import { batch, computed, effect, signal } from '@preact/signals';
 import { parseDuration } from '../../../../shared/core/time.ts';
+import { fileTooLarge, maxHistoryBytes } from '../../../../shared/formats/limits.ts';
+import { decodeText } from '../../../../shared/formats/text.ts';
+import type { HistoryFile } from '../../../../shared/histories/file/history.ts';
 import { meansHolder } from '../../../../shared/monitor/commands/holder.ts';
 import { noSuchFault } from '../../../../shared/monitor/commands/refusals.ts';
-import type { HistoryFile } from '../../../../shared/simulation/formats/history.ts';
-import { fileTooLarge, maxHistoryBytes } from '../../../../shared/simulation/formats/limits.ts';
-import { decodeText } from '../../../../shared/simulation/formats/text.ts';
 import { type CommandRequest, type CommandResponse, simulatorApi } from '../connection/api.ts';
 import { dismissUndoNotices, showNotice } from '../control/notices.ts';
 import { isOpeningRecording, recording, runProgress } from '../playback/run-progress.ts';
@@ -288,9 +288,8 @@ function showError(error: string): void {
 }
 
 /** The reader imports every event schema, so it is loaded on demand. */
-export const loadHistoryReader = (): Promise<
-  typeof import('../../../../shared/simulation/formats/history-reader.ts')
-> => import('../../../../shared/simulation/formats/history-reader.ts');
+export const loadHistoryReader = (): Promise<typeof import('../../../../shared/histories/file/history-reader.ts')> =>
+  import('../../../../shared/histories/file/history-reader.ts');
 
 /** Plays a recorded history. It accepts no commands. */
 function playRecording(name: string, file: HistoryFile): void {

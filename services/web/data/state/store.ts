@@ -7,6 +7,7 @@
  */
 
 import { batch, computed, signal } from '@preact/signals';
+import { Journal } from '../../../../shared/monitor/facts/journal.ts';
 import type {
   BacklogView,
   ConsoleEvent,
@@ -17,7 +18,6 @@ import type {
 } from '../../../../shared/monitor/frames/live-frames.ts';
 import type { ClusterJournal } from '../../../../shared/monitor/frames/stored-runs.ts';
 import { type Transition, transitionsBetween } from '../../../../shared/monitor/frames/transitions.ts';
-import { Journal } from '../../../../shared/monitor/journal/journal.ts';
 import { describeTransition } from '../../../../shared/monitor/sentences/transitions.ts';
 import { Reclaims } from '../../../../shared/runtime/sentences/reclaims.ts';
 import { Curves } from '../history/curves.ts';

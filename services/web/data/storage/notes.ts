@@ -3,7 +3,7 @@
  * stored format. Version 1 had only notes, for whichever run the tab showed, and was kept in the tab.
  */
 import { isObject, parseJson } from '../../../../shared/core/json.ts';
-import type { Episode } from '../../../../shared/monitor/journal/episodes.ts';
+import type { Episode } from '../../../../shared/monitor/facts/episodes.ts';
 import type { Choices } from '../../../../shared/teaching/report/report.ts';
 import { notesKey, type StoredData } from './stored-data.ts';
 

@@ -2,20 +2,20 @@
 
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
+import type { Decision } from '../../../../shared/monitor/facts/episodes.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { algorithmOf } from '../../../../shared/monitor/journal/corrections.ts';
-import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
 import { titleOf } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { outlookOf } from '../../../../shared/runtime/sentences/clock-agreement.ts';
+import { ClockPicture, useAtChartRate } from '../../components/clock-chart/clocks.tsx';
+import { MessageCounts } from '../../components/part-view/message-counts.tsx';
+import { PartView } from '../../components/part-view/part-view.tsx';
+import { useSteady } from '../../components/part-view/use-steady.ts';
+import { KeyItem } from '../../components/pictures/key.tsx';
+import { useCoarseInstant } from '../../components/pictures/picture.tsx';
 import { clocks, store } from '../../data/state/model.ts';
-import { ClockPicture, useAtChartRate } from '../overview/clocks.tsx';
-import { KeyItem } from '../overview/key.tsx';
-import { useCoarseInstant } from '../overview/picture.tsx';
-import { MessageCounts } from '../part-view/message-counts.tsx';
-import { PartView } from '../part-view/part-view.tsx';
-import { useSteady } from '../part-view/use-steady.ts';
 import { ClockTable } from './clock-table.tsx';
 import { ClockTracking } from './clock-tracking.tsx';
 import { ClockControls } from './controls.tsx';

@@ -1,12 +1,12 @@
 /** The settings of the running synchronisation. Each control shows what runs, because a switch may yet be refused. */
 
 import { formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
+import { AlgorithmChoice } from '../../components/part-view/algorithm-choice.tsx';
+import { useIsWatching, watchingNoteId } from '../../components/pictures/picture.tsx';
 import { SendButton } from '../../components/widgets/send-button.tsx';
 import { periodCommand, rateCorrectionCommand, syncCommand } from '../../data/control/commands.ts';
 import { requestCommand } from '../../data/control/operator.ts';
 import { store } from '../../data/state/model.ts';
-import { useIsWatching, watchingNoteId } from '../overview/picture.tsx';
-import { AlgorithmChoice } from '../part-view/algorithm-choice.tsx';
 
 const periodsUs = [1, 2, 5, 10, 20, 30, 60].map((s) => s * 1e6);
 

@@ -1,20 +1,20 @@
 /** A round, an exchange or another correction, with its arithmetic. */
 import type { ComponentChildren } from 'preact';
 import { minInSyncUs } from '../../../../shared/core/correction-policy.ts';
+import type { Decision } from '../../../../shared/monitor/facts/episodes.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
 import { titleOf } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { formatSigned } from '../../../../shared/monitor/sentences/format.ts';
 import { minRangeUs } from '../../../../shared/monitor/steps/clocks/round.ts';
 import type { OffsetPicture } from '../../../../shared/monitor/steps/pictures.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
+import { Picture, useCoarseInstant } from '../../components/pictures/picture.tsx';
 import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
 import { haveCommonRate } from '../../data/analysis/clock-rates.ts';
 import { clocks, store } from '../../data/state/model.ts';
-import { Picture, useCoarseInstant } from '../overview/picture.tsx';
 import { followsUnfinishedSlew, isZeroRound } from './corrections.ts';
 import { explainAt, StepThroughCorrection } from './step-through.tsx';
 

@@ -1,5 +1,6 @@
 /** Chooses the correction of clocks that the Clocks view explains. Times are in microseconds. */
 
+import type { Absence, Convergence, Correction, Decision } from '../../../../shared/monitor/facts/episodes.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import {
   algorithmOf,
@@ -8,7 +9,6 @@ import {
   movedUsOf,
   recentUs,
 } from '../../../../shared/monitor/journal/corrections.ts';
-import type { Absence, Convergence, Correction, Decision } from '../../../../shared/monitor/journal/episodes.ts';
 import { frozenPpm } from '../../../../shared/runtime/clock-agreement.ts';
 import { minuteUs } from '../../data/analysis/last-minute.ts';
 import type { TimedState } from '../../data/history/snapshots.ts';

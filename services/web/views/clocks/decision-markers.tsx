@@ -1,9 +1,9 @@
 /** Shows the rounds and readings below the chart's lines, and lets the user click one. */
 
-import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
-import type { Point } from '../../../../shared/simulation/diagram/labels.ts';
+import type { Point } from '../../../../shared/diagrams/labels.ts';
+import type { Decision } from '../../../../shared/monitor/facts/episodes.ts';
+import type { ChartLayout } from '../../components/clock-chart/chart-layout.ts';
 import { hueOf } from '../../data/state/model.ts';
-import type { ChartLayout } from '../overview/chart-layout.ts';
 
 /** The height of a clock's line at `x`, if the clock has one there. */
 function heightAt({ lines }: ChartLayout, id: number, x: number): number | undefined {

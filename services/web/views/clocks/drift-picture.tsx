@@ -1,15 +1,15 @@
 /** The numbers of the clocks: each one's present offset, its drift, and its rate correction. */
 
 import type { ComponentChildren } from 'preact';
+import type { Decision } from '../../../../shared/monitor/facts/episodes.ts';
 import { isLeading } from '../../../../shared/monitor/frames/leaders.ts';
 import type { NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { type PresentOffsets, presentOffsetsOf } from '../../../../shared/monitor/frames/present-offsets.ts';
-import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
 import { formatPpm, formatSigned } from '../../../../shared/monitor/sentences/format.ts';
+import { Picture } from '../../components/pictures/picture.tsx';
 import { Crown } from '../../components/widgets/icons.tsx';
 import { minuteUs } from '../../data/analysis/last-minute.ts';
 import { clocks, store } from '../../data/state/model.ts';
-import { Picture } from '../overview/picture.tsx';
 import { describeDrift, describeFastestDrift, describeRateCorrection, explainCorrections } from './drift-sentences.ts';
 import { StepThroughCorrection } from './step-through.tsx';
 

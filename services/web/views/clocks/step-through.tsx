@@ -1,10 +1,10 @@
-import type { Decision } from '../../../../shared/monitor/journal/episodes.ts';
+import type { Decision } from '../../../../shared/monitor/facts/episodes.ts';
 import { fitSpanUs } from '../../../../shared/monitor/journal/fits.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { explainCorrection } from '../../../../shared/monitor/steps/clocks/explain.ts';
 import type { Explanation } from '../../../../shared/monitor/steps/clocks/explanation.ts';
+import { StepThroughButton } from '../../components/step-through/button.tsx';
 import { store } from '../../data/state/model.ts';
-import { StepThroughButton } from '../step-through/button.tsx';
 import { correctionAt } from './corrections.ts';
 
 export const explainAt = (decision: Decision, atUs: number, spanUs?: number): Explanation =>

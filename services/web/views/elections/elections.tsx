@@ -6,18 +6,18 @@ import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { LimitsView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { describeLastRejoin } from '../../../../shared/monitor/sentences/changes.ts';
 import { formatLimits, formatTermNumber } from '../../../../shared/monitor/sentences/format.ts';
+import { LastElection } from '../../components/leader/last-election.tsx';
+import { KillLeaderButton } from '../../components/leader/leader.tsx';
+import { describeLeaders } from '../../components/leader/leader-layout.ts';
 import { PartitionButton } from '../../components/operate/partition.tsx';
 import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
+import { AlgorithmChoice } from '../../components/part-view/algorithm-choice.tsx';
+import { BarTimeline } from '../../components/part-view/bar-timeline.tsx';
+import { PartView } from '../../components/part-view/part-view.tsx';
+import { RestartButton } from '../../components/part-view/restart-button.tsx';
+import { Picture, useCoarseInstant, useIsWatching } from '../../components/pictures/picture.tsx';
 import { TableHead } from '../../components/widgets/table-head.tsx';
 import { nameOf, store } from '../../data/state/model.ts';
-import { LastElection } from '../overview/last-election.tsx';
-import { KillLeaderButton } from '../overview/leader.tsx';
-import { describeLeaders } from '../overview/leader-layout.ts';
-import { Picture, useCoarseInstant, useIsWatching } from '../overview/picture.tsx';
-import { AlgorithmChoice } from '../part-view/algorithm-choice.tsx';
-import { BarTimeline } from '../part-view/bar-timeline.tsx';
-import { PartView } from '../part-view/part-view.tsx';
-import { RestartButton } from '../part-view/restart-button.tsx';
 import './elections.css';
 
 export function Elections() {

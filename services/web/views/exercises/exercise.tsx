@@ -6,17 +6,17 @@ import { type Flag, fieldOf, flagsOf } from '../../../../shared/teaching/exercis
 import { practices } from '../../../../shared/teaching/exercises/practice.ts';
 import { type ExerciseUrl, formatExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
+import type { Reply } from '../../coursework/answers/answer.ts';
+import { catalogue, formatTitle, solver } from '../../coursework/answers/catalogue.ts';
+import { ExerciseLink, ProgramLink, TaskLink } from '../../coursework/lab-record/link.tsx';
+import { RecordDialog } from '../../coursework/lab-record/record-dialog.tsx';
+import { writeQuestionEntry } from '../../coursework/lab-record/record-entries.ts';
+import { formatNumbers, lastTask, loadWork, remembered } from '../../coursework/lab-record/sheet.ts';
+import { isSameInput, withoutEmptyFields } from '../../coursework/saved-work/remembered.ts';
 import { exerciseText, openExercise } from '../../data/state/model.ts';
 import { setShowsOwnNumbers, showsOwnNumbers } from '../../data/state/navigation.ts';
-import type { Reply } from './answer.ts';
-import { catalogue, formatTitle, solver } from './catalogue.ts';
 import { ExerciseField } from './field.tsx';
-import { ExerciseLink, ProgramLink, TaskLink } from './link.tsx';
-import { RecordDialog } from './record-dialog.tsx';
-import { writeQuestionEntry } from './record-entries.ts';
-import { isSameInput, withoutEmptyFields } from './saved-work/remembered.ts';
 import { findSection } from './sections.ts';
-import { formatNumbers, lastTask, loadWork, remembered } from './sheet.ts';
 import { Working } from './working.tsx';
 
 function Summary({ reply, question }: { readonly reply: Reply | undefined; readonly question: string | undefined }) {

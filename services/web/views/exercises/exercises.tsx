@@ -2,14 +2,14 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { moreExamples } from '../../../../shared/teaching/exercises/examples.ts';
 import { formatExerciseUrl, parseExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
+import { ExerciseLink } from '../../coursework/lab-record/link.tsx';
+import { remembered, storageWarnings } from '../../coursework/lab-record/sheet.ts';
+import { drafts } from '../../coursework/programs/session.ts';
 import { exerciseText } from '../../data/state/model.ts';
 import { adoptStyles } from '../../styles/adopt.ts';
 import { chapterUrls } from '../../text/chapters.ts';
-import { drafts } from '../editor/work/session.ts';
 import { Exercise } from './exercise.tsx';
 import styles from './exercises.css?inline';
-import { ExerciseLink } from './link.tsx';
-import { remembered, storageWarnings } from './sheet.ts';
 import { SheetList } from './sheet-list.tsx';
 
 adoptStyles(styles);

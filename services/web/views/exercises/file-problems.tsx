@@ -1,6 +1,6 @@
 /** Names the files of a zip file that were not opened as they are. */
 import { formatAll, formatCount } from '../../../../shared/core/text/plural.ts';
-import type { FileProblem } from './saved-work/zip-writer.ts';
+import type { FileProblem } from '../../coursework/saved-work/zip-writer.ts';
 
 /** A zip file may have a whole project beside the work. */
 const maxNames = 12;

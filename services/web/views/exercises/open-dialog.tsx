@@ -5,10 +5,16 @@ import { formatAll } from '../../../../shared/core/text/plural.ts';
 import type { SheetTask } from '../../../../shared/teaching/exercises/examples.ts';
 import type { Input } from '../../../../shared/teaching/exercises/fields.ts';
 import { FormDialog } from '../../components/widgets/form-dialog.tsx';
+import { formatNumbers, listUnreadable, remembered, stores } from '../../coursework/lab-record/sheet.ts';
+import {
+  collectWork,
+  compareWork,
+  listWork,
+  nameProgram,
+  type Opening,
+} from '../../coursework/saved-work/stored-work.ts';
+import type { SavedWork } from '../../coursework/saved-work/zip-writer.ts';
 import { FileProblems } from './file-problems.tsx';
-import type { SavedWork } from './saved-work/zip-writer.ts';
-import { formatNumbers, listUnreadable, remembered, stores } from './sheet.ts';
-import { collectWork, compareWork, listWork, nameProgram, type Opening } from './stored-work.ts';
 
 export function hasOtherWork(work: SavedWork): boolean {
   const { replaced, conflicts, extra } = compareWork(collectWork(stores), work);

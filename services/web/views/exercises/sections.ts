@@ -1,6 +1,6 @@
 import type { Flag } from '../../../../shared/teaching/exercises/fields.ts';
+import type { Question } from '../../coursework/answers/answer.ts';
 import { chapterUrls } from '../../text/chapters.ts';
-import type { Question } from './answer.ts';
 
 /** The exercises of the chapters, each with the URL of its section. The build finds them. */
 declare const EXERCISE_SECTIONS: readonly (Question & { readonly href: string })[];

@@ -3,11 +3,17 @@ import { useSignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import { sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
 import { writeRunReport } from '../../../../shared/teaching/report/report.ts';
-import { capturePageRun, choicesOf } from '../report/page-run.ts';
-import { ProgramLink, TaskLink } from './link.tsx';
-import { RecordDialog } from './record-dialog.tsx';
-import { writeQuestionEntry } from './record-entries.ts';
-import { formatNumbers, loadWork, questionOf, remembered, sheetAssignments } from './sheet.ts';
+import { capturePageRun, choicesOf } from '../../components/report/page-run.ts';
+import { ProgramLink, TaskLink } from '../../coursework/lab-record/link.tsx';
+import { RecordDialog } from '../../coursework/lab-record/record-dialog.tsx';
+import { writeQuestionEntry } from '../../coursework/lab-record/record-entries.ts';
+import {
+  formatNumbers,
+  loadWork,
+  questionOf,
+  remembered,
+  sheetAssignments,
+} from '../../coursework/lab-record/sheet.ts';
 import { WorkButtons } from './work-buttons.tsx';
 
 const writers = sheetTasks.map(

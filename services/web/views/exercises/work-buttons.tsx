@@ -9,16 +9,16 @@ import { download } from '../../components/input/download.ts';
 import { signature } from '../../components/panels/report-dialog.tsx';
 import { FormDialog } from '../../components/widgets/form-dialog.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
+import { listUnreadable, stores } from '../../coursework/lab-record/sheet.ts';
+import { recoverFileNames } from '../../coursework/saved-work/programs.ts';
+import { collectWork, listWork, type Opening, storeWork, zipWork } from '../../coursework/saved-work/stored-work.ts';
+import type { RefusedWork } from '../../coursework/saved-work/zip-reader.ts';
+import type { SavedWork } from '../../coursework/saved-work/zip-writer.ts';
 import { droppedWork } from '../../data/storage/dropped-work.ts';
 import { hasNotes } from '../../data/storage/notes.ts';
 import { storage } from '../../data/storage/storage.ts';
 import { FileProblems } from './file-problems.tsx';
 import { hasOtherWork, OpenDialog } from './open-dialog.tsx';
-import { recoverFileNames } from './saved-work/programs.ts';
-import type { RefusedWork } from './saved-work/zip-reader.ts';
-import type { SavedWork } from './saved-work/zip-writer.ts';
-import { listUnreadable, stores } from './sheet.ts';
-import { collectWork, listWork, type Opening, storeWork, zipWork } from './stored-work.ts';
 
 type Status =
   | { readonly is: 'idle' | 'removing' | 'removed' | 'not-loaded' }
@@ -94,7 +94,7 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
   }
   async function read(file: File): Promise<void> {
     status.value = { is: 'idle' };
-    const reader = await import('./saved-work/zip-reader.ts').catch(() => undefined);
+    const reader = await import('../../coursework/saved-work/zip-reader.ts').catch(() => undefined);
     const work = await reader?.readWorkZip(file);
     storage.catchUp();
     if (work === undefined) status.value = { is: 'not-loaded' };

@@ -1,6 +1,6 @@
 /** What follows the answer: its diagram, its arithmetic and the output of the lab sheet's programs. */
 
-import type { Answered } from './answer.ts';
+import type { Answered } from '../../coursework/answers/answer.ts';
 import { Scroller } from './scroller.tsx';
 
 function Diagram({ svg }: { readonly svg: string }) {

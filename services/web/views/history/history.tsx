@@ -1,11 +1,11 @@
 /** The History view: the journal, or a table of the events that the page has, and a menu to save them. */
 
 import { useSignal } from '@preact/signals';
+import { JournalList } from '../../components/journal/journal-list.tsx';
 import { Select } from '../../components/widgets/select.tsx';
 import { openEpisodeId } from '../../data/control/past-links.ts';
 import { allNodes, store } from '../../data/state/model.ts';
 import { EventTable } from './event-table.tsx';
-import { JournalList } from './journal-list.tsx';
 import { SaveHistory } from './save-history.tsx';
 
 const scopes = { journal: 'episodes', events: 'all events', everything: 'all events and messages' } as const;

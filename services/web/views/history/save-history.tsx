@@ -4,22 +4,22 @@
  */
 
 import { useSignal } from '@preact/signals';
-import type { Episode } from '../../../../shared/monitor/journal/episodes.ts';
-import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
-import { type Excerpt, type ExportResult, eventsInSpan } from '../../../../shared/simulation/exports/excerpt.ts';
+import { type Excerpt, type ExportResult, eventsInSpan } from '../../../../shared/histories/exports/excerpt.ts';
 import {
   type ExportFormatName,
   exportFormatNames,
   exportFormats,
-} from '../../../../shared/simulation/exports/formats.ts';
-import { writeHistorySpan } from '../../../../shared/simulation/formats/history.ts';
+} from '../../../../shared/histories/exports/formats.ts';
+import { writeHistorySpan } from '../../../../shared/histories/file/history.ts';
+import type { Episode } from '../../../../shared/monitor/facts/episodes.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { drawEpisode, drawOffsets } from '../../../../shared/teaching/report/figures.ts';
 import { download } from '../../components/input/download.ts';
+import { capturePageRun } from '../../components/report/page-run.ts';
 import { Menu } from '../../components/widgets/menu.tsx';
 import { type FetchedHistory, fetchHistorySpan, simulatorApi } from '../../data/connection/api.ts';
 import { beginningOf } from '../../data/control/past-links.ts';
 import { allNodes, store, timeOfDay } from '../../data/state/model.ts';
-import { capturePageRun } from '../report/page-run.ts';
 
 type FormatName = ExportFormatName | 'jsonl';
 const usualFormats: readonly FormatName[] = ['svg', 'csv', 'jsonl'];

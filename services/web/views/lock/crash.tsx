@@ -1,15 +1,15 @@
 /** The story of the last crash: who crashed, what the lock did, who waits for what now, and what ends that wait. */
 
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { Crash, LockEntry } from '../../../../shared/monitor/facts/episodes.ts';
+import { absentNodesOf } from '../../../../shared/monitor/facts/waits.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { absentNodesOf } from '../../../../shared/monitor/frames/waits.ts';
-import type { Crash, LockEntry } from '../../../../shared/monitor/journal/episodes.ts';
 import { hasEntered, lockEpisodeUpTo } from '../../../../shared/monitor/journal/lock-record.ts';
 import { formatTimeSpan } from '../../../../shared/monitor/sentences/format.ts';
 import { describeCrash, describeLockStep } from '../../../../shared/monitor/sentences/lock.ts';
 import { explainWaits } from '../../../../shared/monitor/sentences/waits.ts';
+import { Picture } from '../../components/pictures/picture.tsx';
 import { nameOf, store } from '../../data/state/model.ts';
-import { Picture } from '../overview/picture.tsx';
 import { isDismissed, type KeptEpisode } from './kept-episode.ts';
 
 const isDown = ({ nodes }: StateView, node: number): boolean =>

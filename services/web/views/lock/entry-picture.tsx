@@ -1,19 +1,19 @@
 /** The diagram of one entry, or of the episode that the view keeps. */
 
 import { useMemo } from 'preact/hooks';
-import type { OrdinaryEntry } from '../../../../shared/monitor/journal/episodes.ts';
+import type { OrdinaryEntry } from '../../../../shared/monitor/facts/episodes.ts';
 import { hasEntered } from '../../../../shared/monitor/journal/lock-record.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { entryTeller } from '../../../../shared/monitor/steps/lock/entry.ts';
 import { lockTellers } from '../../../../shared/monitor/steps/lock/tellers.ts';
 import type { DiagramPicture, GroupPicture } from '../../../../shared/monitor/steps/pictures.ts';
 import type { StoryStep, Teller } from '../../../../shared/monitor/steps/story.ts';
+import { KeyItem } from '../../components/pictures/key.tsx';
+import { Picture } from '../../components/pictures/picture.tsx';
+import { StepThroughButton } from '../../components/step-through/button.tsx';
 import { fitFontSize, GroupDiagram, largeFontSizeFor, StepDiagram } from '../../components/widgets/step-diagram.tsx';
 import { useSize } from '../../components/widgets/use-size.ts';
 import { isLecture, store } from '../../data/state/model.ts';
-import { KeyItem } from '../overview/key.tsx';
-import { Picture } from '../overview/picture.tsx';
-import { StepThroughButton } from '../step-through/button.tsx';
 import { type KeptEpisode, showPresent } from './kept-episode.ts';
 
 type Shown = OrdinaryEntry | KeptEpisode;

@@ -1,8 +1,8 @@
 /** The picture of the members at the lock: inside, in the queue, or not asking. */
 
+import type { LockEntry } from '../../../../shared/monitor/facts/episodes.ts';
+import type { Waits } from '../../../../shared/monitor/facts/waits.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import type { Waits } from '../../../../shared/monitor/frames/waits.ts';
-import type { LockEntry } from '../../../../shared/monitor/journal/episodes.ts';
 import { describeAwaited } from '../../../../shared/monitor/sentences/waits.ts';
 import { Padlock } from '../../components/widgets/icons.tsx';
 import { clocks, store } from '../../data/state/model.ts';

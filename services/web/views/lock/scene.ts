@@ -1,7 +1,7 @@
 /** Who is inside the critical section at one instant, who waits, and which entry is drawn. Times are in microseconds. */
 
-import { stallUs } from '../../../../shared/monitor/frames/waits.ts';
-import type { LockEntry as Entry } from '../../../../shared/monitor/journal/episodes.ts';
+import type { LockEntry as Entry } from '../../../../shared/monitor/facts/episodes.ts';
+import { stallUs } from '../../../../shared/monitor/facts/waits.ts';
 import { hasEnded, hasEntered, isInside, knowsRequest, never } from '../../../../shared/monitor/journal/lock-record.ts';
 
 export interface Scene {

@@ -3,10 +3,10 @@
 import { describeAge } from '../../../../shared/core/text/duration.ts';
 import type { NameOf } from '../../../../shared/core/text/names.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { LockEntry as Entry, Overlap } from '../../../../shared/monitor/facts/episodes.ts';
+import { absentNodesOf } from '../../../../shared/monitor/facts/waits.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
-import { absentNodesOf } from '../../../../shared/monitor/frames/waits.ts';
-import type { LockEntry as Entry, Overlap } from '../../../../shared/monitor/journal/episodes.ts';
 import { hasEnded, hasEntered } from '../../../../shared/monitor/journal/lock-record.ts';
 import { hasCoordinator } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { describeHolders, describeObstacle, describeQueue } from '../../../../shared/monitor/sentences/waits.ts';

@@ -1,6 +1,6 @@
 /** What the page knows of the lock, in the form from which records are cut. */
 
-import type { LockEntry } from '../../../../shared/monitor/journal/episodes.ts';
+import type { LockEntry } from '../../../../shared/monitor/facts/episodes.ts';
 import { entriesBetween, type LockSource, recoveryOf } from '../../../../shared/monitor/journal/lock-record.ts';
 import type { Store } from '../../data/state/store.ts';
 import { familyOf } from '../../styles/message-style.ts';

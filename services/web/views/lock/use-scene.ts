@@ -1,13 +1,13 @@
 /** Chooses the moment that all headings of the Lock view describe. */
 
-import { absentNodesOf } from '../../../../shared/monitor/frames/waits.ts';
-import type { LockEntry as Entry } from '../../../../shared/monitor/journal/episodes.ts';
+import type { LockEntry as Entry } from '../../../../shared/monitor/facts/episodes.ts';
+import { absentNodesOf } from '../../../../shared/monitor/facts/waits.ts';
 import { hasEnded, hasEntered } from '../../../../shared/monitor/journal/lock-record.ts';
 import { hasCoordinator } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { knowsMessagesOf, ownMessagesOf } from '../../../../shared/monitor/steps/lock/entry.ts';
+import { steadyUs } from '../../components/part-view/steady.ts';
+import { useSteady } from '../../components/part-view/use-steady.ts';
 import { store } from '../../data/state/model.ts';
-import { steadyUs } from '../part-view/steady.ts';
-import { useSteady } from '../part-view/use-steady.ts';
 import { findKeptEpisode, type KeptEpisode, sceneOfEpisode } from './kept-episode.ts';
 import { isStalled, isWorthInterrupting, presentScene, recentScene, type Scene } from './scene.ts';
 import { sourceOf } from './source.ts';

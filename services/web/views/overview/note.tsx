@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact';
+import { resumePlayback, useRunState, watchingNoteId } from '../../components/pictures/picture.tsx';
 import { simulatorApi } from '../../data/connection/api.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import { recording, runProgress } from '../../data/playback/run-progress.ts';
 import { isLecture, store, view } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
-import { resumePlayback, useRunState, watchingNoteId } from './picture.tsx';
 
 const note = (text: ComponentChildren, ...buttons: readonly (readonly [string, () => unknown] | false)[]) => (
   <p class="page-note" id={watchingNoteId}>

@@ -1,13 +1,13 @@
 /** The Overview: three pictures, and one line each for the lock and the verdicts. */
 
+import { ClockPicture } from '../../components/clock-chart/clocks.tsx';
+import { LastElection } from '../../components/leader/last-election.tsx';
+import { LeaderPicture } from '../../components/leader/leader.tsx';
 import { Notices } from '../../components/operate/notices.tsx';
+import { isReportOpen } from '../../components/report/open-report.ts';
 import { StatusIcon } from '../../components/widgets/icons.tsx';
+import { lockLineOf, violationLineOf } from '../../data/analysis/summary-lines.ts';
 import { openView, store } from '../../data/state/model.ts';
-import { isReportOpen } from '../report/open-report.ts';
-import { ClockPicture } from './clocks.tsx';
-import { LastElection } from './last-election.tsx';
-import { LeaderPicture } from './leader.tsx';
-import { lockLineOf, violationLineOf } from './summary-lines.ts';
 
 export const Overview = () => (
   <div class="overview">

@@ -7,6 +7,8 @@ import { useEffect } from 'preact/hooks';
 import { splitByStanding } from '../../../../shared/checkers/standing.ts';
 import { findAlerts } from '../../../../shared/monitor/sentences/alerts.ts';
 import { copyText } from '../../components/input/clipboard.ts';
+import { Cause } from '../../components/panels/verdict-item.tsx';
+import { isReportOpen } from '../../components/report/open-report.ts';
 import { statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
 import { recording, runProgress } from '../../data/playback/run-progress.ts';
@@ -21,8 +23,6 @@ import { chooseRun, compareWith, differenceFromShared, experiment, runResult } f
 import { currentUrlState, runText, store } from '../../data/state/model.ts';
 import { formatUrlState } from '../../data/state/url-state.ts';
 import { violationTitleOf } from '../../text/violation-titles.ts';
-import { isReportOpen } from '../report/open-report.ts';
-import { Cause } from '../verdicts/verdict-item.tsx';
 import { CompareMenu } from './compare.tsx';
 
 export function RunResultPanel() {

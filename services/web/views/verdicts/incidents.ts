@@ -1,7 +1,7 @@
 /** The journal's changes and its new leaders, as a short list that explains the verdicts. */
 
+import type { Change, Election, JournalPart } from '../../../../shared/monitor/facts/episodes.ts';
 import type { ConsoleEvent } from '../../../../shared/monitor/frames/live-frames.ts';
-import type { Change, Election, JournalPart } from '../../../../shared/monitor/journal/episodes.ts';
 import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
 import { type Tone, toWebSentence } from '../../../../shared/monitor/sentences/events.ts';
 

@@ -7,16 +7,16 @@ import { withoutOutdated } from '../../../../shared/monitor/sentences/alerts.ts'
 import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/monitor/sentences/caveats.ts';
 import type { Tone } from '../../../../shared/monitor/sentences/events.ts';
 import { currentStatusSentence } from '../../components/panels/status-panel.tsx';
+import { ageOf, Invariant, Violation } from '../../components/panels/verdict-item.tsx';
+import { useCoarseInstant } from '../../components/pictures/picture.tsx';
 import { StatusIcon, statusIcons } from '../../components/widgets/icons.tsx';
+import { verdictLineOf } from '../../data/analysis/summary-lines.ts';
 import { canShowInstant, showInstant } from '../../data/control/past-links.ts';
 import { effectInstantOf } from '../../data/history/effect-instant.ts';
 import { nameOf, store } from '../../data/state/model.ts';
 import { violationTitleOf } from '../../text/violation-titles.ts';
-import { useCoarseInstant } from '../overview/picture.tsx';
-import { verdictLineOf } from '../overview/summary-lines.ts';
 import { type Effects, groupByCause } from './effects.ts';
 import { type Incident, incidentsAt } from './incidents.ts';
-import { ageOf, Invariant, Violation } from './verdict-item.tsx';
 import './verdicts.css';
 
 export function Verdicts() {

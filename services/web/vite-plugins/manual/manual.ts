@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
-import { element, escapeXml } from '../../../../shared/simulation/diagram/markup.ts';
+import { element, escapeXml } from '../../../../shared/diagrams/markup.ts';
 import { isChapter, isPicture, outputOf, type Page, renderMarkdown, renderSource, rootOf } from './page.ts';
 
 const repository = fileURLToPath(new URL('../../../..', import.meta.url));

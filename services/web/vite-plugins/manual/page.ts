@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import GithubSlugger from 'github-slugger';
 import { Marked, Renderer } from 'marked';
-import { element, escapeXml } from '../../../../shared/simulation/diagram/markup.ts';
+import { element, escapeXml } from '../../../../shared/diagrams/markup.ts';
 import { type ExerciseUrl, formatExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 import { withoutSolutions } from '../../../../shared/teaching/solutions.ts';
 import { findRun, isRunCommand, type RunLink } from './run-links.ts';

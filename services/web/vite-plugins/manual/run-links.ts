@@ -1,16 +1,16 @@
 /** Finds what the `run` and `compare` commands of a chapter show. */
 import { parseArgs } from 'node:util';
 import { parseDuration } from '../../../../shared/core/time.ts';
+import { formatTranscript } from '../../../../shared/formats/transcript.ts';
+import { compressForUrl } from '../../../../shared/formats/url-data.ts';
+import { savedRunFormat } from '../../../../shared/formats/version.ts';
 import { choices } from '../../../../shared/runtime/node/switch-arguments.ts';
-import { compressForUrl } from '../../../../shared/simulation/formats/url-data.ts';
-import { savedRunFormat } from '../../../../shared/simulation/formats/version.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import { defaultNodes } from '../../../../shared/scenarios/default-cluster.ts';
+import { readScenarioSource } from '../../../../shared/scenarios/file/source.ts';
+import { writeScenario } from '../../../../shared/scenarios/file/writer.ts';
+import { namesOf, type Scenario } from '../../../../shared/scenarios/scenario.ts';
 import { comparisonDefaults, createComparisonScenario } from '../../../../shared/simulation/report/comparison.ts';
-import { formatTranscript } from '../../../../shared/simulation/report/transcript.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import { defaultNodes } from '../../../../shared/simulation/scenario/default-cluster.ts';
-import { readScenarioSource } from '../../../../shared/simulation/scenario/file/source.ts';
-import { writeScenario } from '../../../../shared/simulation/scenario/file/writer.ts';
-import { namesOf, type Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 export type RunLink =

@@ -1,7 +1,7 @@
 /** The charts of the journal's clock samples. Times are in microseconds of true time. */
 
-import { niceStep } from '../../../simulation/diagram/scale.ts';
-import type { Change, ClockSample, ClockStart, Convergence, JournalPart } from '../../journal/episodes.ts';
+import { niceStep } from '../../../diagrams/scale.ts';
+import type { Change, ClockSample, ClockStart, Convergence, JournalPart } from '../../facts/episodes.ts';
 import { describeChange, isEmptySwitch } from '../../sentences/changes.ts';
 import type { Fact } from '../../sentences/facts.ts';
 import { formatOffset } from '../../sentences/format.ts';

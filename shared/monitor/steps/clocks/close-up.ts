@@ -1,6 +1,6 @@
 /** The chart of a few ordinary rounds. */
 
-import type { CloseUp } from '../../journal/episodes.ts';
+import type { CloseUp } from '../../facts/episodes.ts';
 import type { ChartPicture } from '../pictures.ts';
 import type { Cast } from '../story.ts';
 import { offsetTitle, ticksOf } from './charts.ts';

@@ -1,11 +1,11 @@
 /** Draws a chart of the clocks as a whole SVG document, for the page and for a report. Lengths are in pixels. */
 
+import { type Box, createLabelPlacer, crosses, textWidth } from '../../../diagrams/labels.ts';
+import { type Attributes, element, escapeXml } from '../../../diagrams/markup.ts';
+import { lightPalette } from '../../../diagrams/palette.ts';
+import { niceStep } from '../../../diagrams/scale.ts';
+import type { Palette } from '../../../diagrams/shapes.ts';
 import { spreadOf } from '../../../runtime/clock-agreement.ts';
-import { type Box, createLabelPlacer, crosses, textWidth } from '../../../simulation/diagram/labels.ts';
-import { type Attributes, element, escapeXml } from '../../../simulation/diagram/markup.ts';
-import { lightPalette } from '../../../simulation/diagram/palette.ts';
-import { niceStep } from '../../../simulation/diagram/scale.ts';
-import type { Palette } from '../../../simulation/diagram/shapes.ts';
 import { formatterFor } from '../../sentences/arithmetic.ts';
 import { formatOffset, roundOffset } from '../../sentences/format.ts';
 import type { ChartLabel, ChartLine, ChartPicture } from '../pictures.ts';

@@ -1,8 +1,8 @@
 /** Explains a correction of any algorithm. */
 
-import { stepsFor } from '../../../simulation/diagram/in-groups.ts';
-import type { Mark } from '../../../simulation/diagram/types.ts';
-import type { Correction } from '../../journal/episodes.ts';
+import { stepsFor } from '../../../diagrams/in-groups.ts';
+import type { Mark } from '../../../diagrams/types.ts';
+import type { Correction } from '../../facts/episodes.ts';
 import { fineUnitUs, formatterFor } from '../../sentences/arithmetic.ts';
 import { describeFact, describeFacts, type Fact } from '../../sentences/facts.ts';
 import { arrowOf, factsOf, labelled } from '../arrows.ts';

@@ -1,4 +1,4 @@
-import type { Correction } from '../../journal/episodes.ts';
+import type { Correction } from '../../facts/episodes.ts';
 import type { Fact } from '../../sentences/facts.ts';
 import type { LessonNode, Picture } from '../pictures.ts';
 import type { Cast, Draft, Story, StoryStep } from '../story.ts';

@@ -1,6 +1,6 @@
 /** The step in which a node reads a value from its fitted line. The drift is taken out, so the line is level. */
 
-import type { Fit } from '../../journal/episodes.ts';
+import type { Fit } from '../../facts/episodes.ts';
 import { formatterOfRound } from '../../sentences/arithmetic.ts';
 import type { Fact } from '../../sentences/facts.ts';
 import type { Cast, Draft } from '../story.ts';

@@ -1,7 +1,7 @@
 /** A round of Berkeley's algorithm. */
 
 import { median } from '../../../core/maths.ts';
-import type { Step } from '../../../simulation/diagram/in-groups.ts';
+import type { Step } from '../../../diagrams/in-groups.ts';
 import { isLargeAdjustment } from '../../journal/corrections.ts';
 import { averageNameOf, fineUnitUs, formatterOfRound, noteMinutes } from '../../sentences/arithmetic.ts';
 import type { Fact } from '../../sentences/facts.ts';

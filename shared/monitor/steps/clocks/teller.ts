@@ -1,7 +1,7 @@
 /** Tells how the clocks came together: the chart, and the corrections that moved them most. */
 
 import { spreadOf } from '../../../runtime/clock-agreement.ts';
-import { type Convergence, isScramble } from '../../journal/episodes.ts';
+import { type Convergence, isScramble } from '../../facts/episodes.ts';
 import type { Ending, Spread } from '../../sentences/convergence.ts';
 import { describeFact, type Fact } from '../../sentences/facts.ts';
 import { roundOffset } from '../../sentences/format.ts';

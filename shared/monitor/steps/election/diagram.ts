@@ -5,9 +5,9 @@
 
 import { messageNameOf } from '../../../core/message-names.ts';
 import type { NameOf } from '../../../core/text/names.ts';
-import { sameStepUs } from '../../../simulation/diagram/in-order.ts';
-import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../simulation/diagram/types.ts';
-import type { Election, ElectionStart, Period, RecordedMessage } from '../../journal/episodes.ts';
+import { sameStepUs } from '../../../diagrams/in-order.ts';
+import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../diagrams/types.ts';
+import type { Election, ElectionStart, Period, RecordedMessage } from '../../facts/episodes.ts';
 import { arrivalOf } from '../../journal/messages.ts';
 import { isCutOff } from '../../journal/sides.ts';
 import { findAlgorithm, purposeOf } from '../../sentences/algorithms.ts';

@@ -1,9 +1,9 @@
 /** Chooses what the diagram of an election shows, for the width that it has. */
 
-import { namesWidthOf } from '../../../simulation/diagram/draw.ts';
-import { layOutInGroups, stepsFor } from '../../../simulation/diagram/in-groups.ts';
-import type { Lane } from '../../../simulation/diagram/types.ts';
-import type { Election, RecordedMessage } from '../../journal/episodes.ts';
+import { namesWidthOf } from '../../../diagrams/draw.ts';
+import { layOutInGroups, stepsFor } from '../../../diagrams/in-groups.ts';
+import type { Lane } from '../../../diagrams/types.ts';
+import type { Election, RecordedMessage } from '../../facts/episodes.ts';
 import { describeFacts } from '../../sentences/facts.ts';
 import { type GroupPicture, minGroupsWidth } from '../pictures.ts';
 import { electionDiagramOf, electionUpTo, type Selection, selectMessages } from './diagram.ts';

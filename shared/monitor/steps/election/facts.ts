@@ -2,7 +2,7 @@
 
 import { messageNameOf } from '../../../core/message-names.ts';
 import type { NameOf } from '../../../core/text/names.ts';
-import type { Election, RecordedMessage } from '../../journal/episodes.ts';
+import type { Election, RecordedMessage } from '../../facts/episodes.ts';
 import { isCutOff } from '../../journal/sides.ts';
 import { describeFact, type Fact } from '../../sentences/facts.ts';
 import { isRunning, rivalsOf } from './diagram.ts';

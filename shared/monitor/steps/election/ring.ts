@@ -1,7 +1,7 @@
 /** The steps of one list of the ring election, on a large ring. */
 import { messageNameOf } from '../../../core/message-names.ts';
-import type { Arrow } from '../../../simulation/diagram/types.ts';
-import type { Election, RecordedMessage } from '../../journal/episodes.ts';
+import type { Arrow } from '../../../diagrams/types.ts';
+import type { Election, RecordedMessage } from '../../facts/episodes.ts';
 import { purposeOf } from '../../sentences/algorithms.ts';
 import type { Fact } from '../../sentences/facts.ts';
 import { arrowOf, factsOf, failuresOf } from '../arrows.ts';

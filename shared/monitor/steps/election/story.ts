@@ -1,5 +1,5 @@
 /** The story of an election: the groups of its diagram, or the way of one list round the ring, and then its cost. */
-import type { Election } from '../../journal/episodes.ts';
+import type { Election } from '../../facts/episodes.ts';
 import { findAlgorithm, titleOf } from '../../sentences/algorithms.ts';
 import { draftGroups } from '../arrows.ts';
 import type { Picture } from '../pictures.ts';

@@ -1,4 +1,4 @@
-import type { Election } from '../../journal/episodes.ts';
+import type { Election } from '../../facts/episodes.ts';
 import { describeFact } from '../../sentences/facts.ts';
 import { type Cast, type Teller, wordDraft } from '../story.ts';
 import { type DrawnElection, drawElection } from './drawn.ts';

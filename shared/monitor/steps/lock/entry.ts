@@ -1,9 +1,9 @@
 /** Cuts out one ordinary entry, and tells it. Its own messages stand out, and only they are counted. */
 
 import { messageNameOf, programFamilyOf } from '../../../core/message-names.ts';
-import { sameStepUs } from '../../../simulation/diagram/in-order.ts';
-import type { Mark } from '../../../simulation/diagram/types.ts';
-import type { LockEntry as Entry, RecordedMessage as Message, OrdinaryEntry } from '../../journal/episodes.ts';
+import { sameStepUs } from '../../../diagrams/in-order.ts';
+import type { Mark } from '../../../diagrams/types.ts';
+import type { LockEntry as Entry, RecordedMessage as Message, OrdinaryEntry } from '../../facts/episodes.ts';
 import {
   cutRecord,
   hasEnded,

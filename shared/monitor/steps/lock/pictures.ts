@@ -1,7 +1,7 @@
 /** The textbook's pictures of a lock: the coordinator's queue, the token on its ring, and the deferred replies. */
 
 import type { Entry as Algorithm } from '../../../runtime/node/catalogue.ts';
-import type { LockEntry as Entry, RecordedMessage as Message } from '../../journal/episodes.ts';
+import type { LockEntry as Entry, RecordedMessage as Message } from '../../facts/episodes.ts';
 import { knowsRequest, never } from '../../journal/lock-record.ts';
 import { purposeOf } from '../../sentences/algorithms.ts';
 import { type LessonNode, maxLabelledSize, type RingPicture, startingWith } from '../pictures.ts';

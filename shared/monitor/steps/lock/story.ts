@@ -1,6 +1,6 @@
 /** The steps of a record of the lock: how it was at first, one step for each group, and how it ended. */
 
-import type { LockEntry, LockEpisode, OrdinaryEntry } from '../../journal/episodes.ts';
+import type { LockEntry, LockEpisode, OrdinaryEntry } from '../../facts/episodes.ts';
 import { knowsRequest } from '../../journal/lock-record.ts';
 import { findAlgorithm, hasCoordinator, hasToken, titleOf } from '../../sentences/algorithms.ts';
 import type { Fact } from '../../sentences/facts.ts';

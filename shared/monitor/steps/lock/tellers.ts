@@ -1,9 +1,9 @@
 /** Tells a crash, competing requests, and two holders. Their figures and their steps have the same groups. */
 
 import { messageNameOf } from '../../../core/message-names.ts';
-import { namesWidthOf } from '../../../simulation/diagram/draw.ts';
-import { layOutInGroups } from '../../../simulation/diagram/in-groups.ts';
-import type { Crash, Crowd, LockEpisode, Overlap } from '../../journal/episodes.ts';
+import { namesWidthOf } from '../../../diagrams/draw.ts';
+import { layOutInGroups } from '../../../diagrams/in-groups.ts';
+import type { Crash, Crowd, LockEpisode, Overlap } from '../../facts/episodes.ts';
 import { findRecovery, hasEntered } from '../../journal/lock-record.ts';
 import { describeFact, type Fact } from '../../sentences/facts.ts';
 import type { CrashOutcome } from '../../sentences/lock.ts';

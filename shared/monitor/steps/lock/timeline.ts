@@ -1,6 +1,6 @@
-import { type Step, stepsFor } from '../../../simulation/diagram/in-groups.ts';
-import type { Arrow, Bar, Mark, StepDiagram } from '../../../simulation/diagram/types.ts';
-import type { LockEntry, LockRecord, LockStep, RecordedMessage, Span } from '../../journal/episodes.ts';
+import { type Step, stepsFor } from '../../../diagrams/in-groups.ts';
+import type { Arrow, Bar, Mark, StepDiagram } from '../../../diagrams/types.ts';
+import type { LockEntry, LockRecord, LockStep, RecordedMessage, Span } from '../../facts/episodes.ts';
 import { knowsRequest, never } from '../../journal/lock-record.ts';
 import { purposeOf } from '../../sentences/algorithms.ts';
 import { arrowOf, labelled } from '../arrows.ts';

@@ -6,7 +6,7 @@
  * failing scenario has been made smaller.
  */
 import type { Quote, Wording } from '../../../runtime/program/wording.ts';
-import type { Run } from '../../../simulation/scenario/scenario.ts';
+import type { Run } from '../../../scenarios/scenario.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
 import type { Phrase } from '../phrase.ts';
 import type { Advice, StepRole, TimedExchange, Winner } from '../types.ts';

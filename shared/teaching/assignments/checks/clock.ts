@@ -5,7 +5,7 @@ import { milliseconds, seconds, type TrueTime } from '../../../core/time.ts';
 import type { EventOf } from '../../../runtime/history.ts';
 import { errorAt } from '../../../runtime/oracle.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
-import type { Run } from '../../../simulation/scenario/scenario.ts';
+import type { Run } from '../../../scenarios/scenario.ts';
 import { advise, joinHints, listCitedSteps } from '../hint.ts';
 import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';

@@ -5,7 +5,7 @@
 
 import { seconds } from '../../../core/time.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
-import type { Scenario } from '../../../simulation/scenario/scenario.ts';
+import type { Scenario } from '../../../scenarios/scenario.ts';
 import { advise, joinHints, listCitedSteps, listUsualCauses } from '../hint.ts';
 import { cite, phrase } from '../phrase.ts';
 import { nameOf } from '../text.ts';

@@ -4,7 +4,7 @@ import { pluralise } from '../../../core/text/plural.ts';
 import { seconds } from '../../../core/time.ts';
 import { initialClusterState, nextClusterState } from '../../../runtime/cluster-state.ts';
 import type { Wording } from '../../../runtime/program/wording.ts';
-import type { Run } from '../../../simulation/scenario/scenario.ts';
+import type { Run } from '../../../scenarios/scenario.ts';
 import { joinHints, listUsualCauses } from '../hint.ts';
 import { nameOf } from '../text.ts';
 import { causalStepsOf } from './causality.ts';

@@ -3,7 +3,7 @@ import { lastUpTo } from '../../../core/binary-search.ts';
 import { describeDuration } from '../../../core/text/duration.ts';
 import { initialClusterState, nextClusterState, type Process } from '../../../runtime/cluster-state.ts';
 import type { Quote } from '../../../runtime/program/wording.ts';
-import { isLateStart, type Run, type TimelineEntry } from '../../../simulation/scenario/scenario.ts';
+import { isLateStart, type Run, type TimelineEntry } from '../../../scenarios/scenario.ts';
 
 export interface QuietPeriod {
   readonly from: number;

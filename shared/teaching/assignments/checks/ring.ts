@@ -1,5 +1,5 @@
 /** The order of the ring in a run. */
-import type { Run } from '../../../simulation/scenario/scenario.ts';
+import type { Run } from '../../../scenarios/scenario.ts';
 import { nameOf } from '../text.ts';
 
 export const ringOf = ({ scenario }: Run): readonly number[] =>

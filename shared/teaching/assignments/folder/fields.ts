@@ -3,8 +3,8 @@
 import { z } from 'zod';
 import { didYouMean, foldName, listChoices, matchName } from '../../../core/text/names.ts';
 import { parseDuration, seconds } from '../../../core/time.ts';
+import { assignmentFormat } from '../../../formats/version.ts';
 import { workloads } from '../../../runtime/program/protocol.ts';
-import { assignmentFormat } from '../../../simulation/formats/version.ts';
 import {
   anyForm,
   choice,
@@ -15,7 +15,7 @@ import {
   mismatch,
   onOrOff,
   scalar,
-} from '../../../simulation/scenario/file/values.ts';
+} from '../../../scenarios/file/values.ts';
 import { evaluateFormula, formulaSyntax } from '../formula.ts';
 import { type AssignmentInvariant, ruleNames } from '../invariants.ts';
 import { assignmentLimits } from '../limits.ts';

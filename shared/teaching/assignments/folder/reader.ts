@@ -3,16 +3,10 @@
  * docs/reference/assignment-folders.md describes the format. The files are data: none names a command.
  */
 import { foldName } from '../../../core/text/names.ts';
-import { decodeText, hasStrayBytes, notUtf8 } from '../../../simulation/formats/text.ts';
-import { assignmentFormat } from '../../../simulation/formats/version.ts';
-import { parseSource, type Source } from '../../../simulation/scenario/file/source.ts';
-import {
-  findVersionMistake,
-  type Mistake,
-  mistakesOf,
-  type Path,
-  withField,
-} from '../../../simulation/scenario/file/values.ts';
+import { decodeText, hasStrayBytes, notUtf8 } from '../../../formats/text.ts';
+import { assignmentFormat } from '../../../formats/version.ts';
+import { parseSource, type Source } from '../../../scenarios/file/source.ts';
+import { findVersionMistake, type Mistake, mistakesOf, type Path, withField } from '../../../scenarios/file/values.ts';
 import { assignmentLimits, fileTooLarge } from '../limits.ts';
 import { findHiddenRules } from '../requirements.ts';
 import type { Assignment, Stage } from '../types.ts';

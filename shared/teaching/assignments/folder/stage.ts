@@ -10,7 +10,7 @@ import {
   type Path,
   quote,
   withField,
-} from '../../../simulation/scenario/file/values.ts';
+} from '../../../scenarios/file/values.ts';
 import { convergenceTime } from '../checks/clock.ts';
 import { electionTime, findInterruptedElect } from '../checks/election.ts';
 import { waitLimit } from '../checks/mutex.ts';

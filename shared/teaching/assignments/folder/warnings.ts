@@ -1,6 +1,6 @@
 /** Finds what a lecturer has probably not meant. Earlier releases accepted all of it, so none of it is a mistake. */
-import type { Source } from '../../../simulation/scenario/file/source.ts';
-import { foldKey, isMapping, type Mistake, quote } from '../../../simulation/scenario/file/values.ts';
+import type { Source } from '../../../scenarios/file/source.ts';
+import { foldKey, isMapping, type Mistake, quote } from '../../../scenarios/file/values.ts';
 import { invariantOfRequirement } from '../requirements.ts';
 import type { Assignment } from '../types.ts';
 import { type AssignmentFields, hasCommonRules, isFileName, versionKey } from './fields.ts';

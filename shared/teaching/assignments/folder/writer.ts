@@ -1,8 +1,8 @@
 /** Writes the files of an assignment folder. */
 import { Document, visit } from 'yaml';
-import { parseSource } from '../../../simulation/scenario/file/source.ts';
-import { foldKey } from '../../../simulation/scenario/file/values.ts';
-import { formatExact } from '../../../simulation/scenario/text.ts';
+import { parseSource } from '../../../scenarios/file/source.ts';
+import { foldKey } from '../../../scenarios/file/values.ts';
+import { formatExact } from '../../../scenarios/text.ts';
 import type { Requirement } from '../types.ts';
 import { hasCommonRules, hiddenRulesKey, mainFileName } from './fields.ts';
 import { type FolderFiles, type FolderResult, readAssignmentFolder } from './reader.ts';

@@ -3,7 +3,7 @@
 import { type Random, randomInteger } from '../../../core/random.ts';
 import { microseconds, milliseconds, none, seconds, sum } from '../../../core/time.ts';
 import { uniformDelay } from '../../../runtime/faults/delay.ts';
-import type { ScenarioNode, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
+import type { ScenarioNode, TimelineEntry } from '../../../scenarios/scenario.ts';
 import { sendsOf } from '../checks/check.ts';
 import { convergenceTime } from '../checks/clock.ts';
 import { type BuiltInTarget, bound, precision, roundTrip, validity } from './rules.ts';

@@ -7,7 +7,7 @@ import type { ElectionStart } from '../../../algorithms/elections/options.ts';
 import { pick, type Random, randomInteger } from '../../../core/random.ts';
 import { type Duration, microseconds, milliseconds, minus, none, seconds, sum } from '../../../core/time.ts';
 import { constantDelay } from '../../../runtime/faults/delay.ts';
-import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
+import type { TimelineEntry } from '../../../scenarios/scenario.ts';
 import { type Elections, electionTime } from '../checks/election.ts';
 import { endOf } from '../checks/periods.ts';
 import { fromWeakest } from '../checks/winner.ts';

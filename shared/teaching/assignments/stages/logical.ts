@@ -6,7 +6,7 @@
 import type { Random } from '../../../core/random.ts';
 import { microseconds, milliseconds, none, seconds } from '../../../core/time.ts';
 import { uniformDelay } from '../../../runtime/faults/delay.ts';
-import type { LogicalRequest, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
+import type { LogicalRequest, TimelineEntry } from '../../../scenarios/scenario.ts';
 import { nameOf } from '../text.ts';
 import { lamportRules, type Rule, vectorRules } from './rules.ts';
 import {

@@ -7,7 +7,7 @@
 import { pick, type Random } from '../../../core/random.ts';
 import { type Duration, microseconds, milliseconds, seconds, sum } from '../../../core/time.ts';
 import { constantDelay, uniformDelay } from '../../../runtime/faults/delay.ts';
-import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
+import type { TimelineEntry } from '../../../scenarios/scenario.ts';
 import { recoveryTime, waitLimit } from '../checks/mutex.ts';
 import { findTimedEntry } from '../checks/mutex-algorithm.ts';
 import { endOf } from '../checks/periods.ts';

@@ -7,19 +7,19 @@ import { listChoices, matchName } from '../../../core/text/names.ts';
 import { type Duration, microseconds, seconds, sum } from '../../../core/time.ts';
 import { isLinkFault, linkCommandNames } from '../../../runtime/faults/types.ts';
 import type { Workload } from '../../../runtime/program/protocol.ts';
-import { defaultNames } from '../../../simulation/scenario/file/nodes.ts';
-import { readScenario } from '../../../simulation/scenario/file/reader.ts';
-import { estimateRunSize } from '../../../simulation/scenario/file/size.ts';
-import { isMapping, type Mistake, type Path, quote, withField } from '../../../simulation/scenario/file/values.ts';
+import { defaultNames } from '../../../scenarios/file/nodes.ts';
+import { readScenario } from '../../../scenarios/file/reader.ts';
+import { estimateRunSize } from '../../../scenarios/file/size.ts';
+import { isMapping, type Mistake, type Path, quote, withField } from '../../../scenarios/file/values.ts';
 import {
   isLateStart,
   logicalVerbs,
   type Scenario,
   type ScenarioNode,
   type TimelineEntry,
-} from '../../../simulation/scenario/scenario.ts';
-import { formatExact } from '../../../simulation/scenario/text.ts';
-import { parseTimelineLine } from '../../../simulation/scenario/timeline.ts';
+} from '../../../scenarios/scenario.ts';
+import { formatExact } from '../../../scenarios/text.ts';
+import { parseTimelineLine } from '../../../scenarios/timeline.ts';
 import { convergenceTime } from '../checks/clock.ts';
 import { electionTime } from '../checks/election.ts';
 import { recoveryTime, waitLimit } from '../checks/mutex.ts';

@@ -1,6 +1,6 @@
 /** The special cases of the election stages. They check the result, and not how a program reaches it. */
 import { type Duration, microseconds, milliseconds, sum } from '../../../core/time.ts';
-import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
+import type { TimelineEntry } from '../../../scenarios/scenario.ts';
 import { nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { afterQuietTime, drawCluster, rehearsedLeader, strongestNode, withFaults } from './election.ts';

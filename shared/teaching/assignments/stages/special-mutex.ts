@@ -1,7 +1,7 @@
 /** The special cases of the lock stages. */
 import { type Duration, microseconds, milliseconds, seconds, sum } from '../../../core/time.ts';
 import { programLimits } from '../../../runtime/program/protocol.ts';
-import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
+import type { TimelineEntry } from '../../../scenarios/scenario.ts';
 import { recoveryTime, waitLimit } from '../checks/mutex.ts';
 import { enters } from '../checks/mutex-hints.ts';
 import { endOf } from '../checks/periods.ts';

@@ -7,7 +7,7 @@ import { nodeId } from '../../../core/protocol.ts';
 import { between, type Random, randomInteger } from '../../../core/random.ts';
 import { type Duration, milliseconds, none, ppm, seconds } from '../../../core/time.ts';
 import { isLinkFault, mapFaultNodes } from '../../../runtime/faults/types.ts';
-import type { Action, Scenario, ScenarioNode, TimelineEntry } from '../../../simulation/scenario/scenario.ts';
+import type { Action, Scenario, ScenarioNode, TimelineEntry } from '../../../scenarios/scenario.ts';
 import type { Observed } from '../checks/check.ts';
 import { nameOf } from '../text.ts';
 import type { Stage, Winner } from '../types.ts';

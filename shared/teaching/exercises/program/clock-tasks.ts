@@ -3,7 +3,7 @@
 import { type NodeId, nodeId } from '../../../core/protocol.ts';
 import { type Duration, half, microseconds, milliseconds, none } from '../../../core/time.ts';
 import { constantDelay } from '../../../runtime/faults/delay.ts';
-import type { Scenario } from '../../../simulation/scenario/scenario.ts';
+import type { Scenario } from '../../../scenarios/scenario.ts';
 import { labSheetEpoch } from '../../../simulation/simulator/run-scenario.ts';
 import { convergenceTime } from '../../assignments/checks/clock.ts';
 import { agreeingClocks } from '../clock-limit.ts';

@@ -1,7 +1,7 @@
 /** Runs a program so that it reads the times of the question, whenever it asks and however long the round trips are. */
 import { microseconds, sum, type TrueTime } from '../../../core/time.ts';
 import type { HistoryEvent } from '../../../runtime/history.ts';
-import type { Scenario } from '../../../simulation/scenario/scenario.ts';
+import type { Scenario } from '../../../scenarios/scenario.ts';
 import type { ProgramRun, ProgramRunOptions } from '../../../simulation/simulator/run-program.ts';
 import type { ClientExchange, ProgramTask } from './types.ts';
 

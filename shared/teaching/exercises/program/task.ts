@@ -5,7 +5,7 @@
 
 import type { NodeId } from '../../../core/protocol.ts';
 import { type Duration, microseconds, sum } from '../../../core/time.ts';
-import type { TimelineEntry } from '../../../simulation/scenario/scenario.ts';
+import type { TimelineEntry } from '../../../scenarios/scenario.ts';
 import { electionTime } from '../../assignments/checks/election.ts';
 import { waitLimit } from '../../assignments/checks/mutex.ts';
 import { never, processName } from '../cluster.ts';

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/protocol.ts';
 import type { Duration } from '../../../core/time.ts';
 import type { Workload } from '../../../runtime/program/protocol.ts';
-import type { Scenario } from '../../../simulation/scenario/scenario.ts';
+import type { Scenario } from '../../../scenarios/scenario.ts';
 import type { AssignmentName } from '../../assignments/types.ts';
 import type { ExerciseName } from '../index.ts';
 import type { ElectionQuestion } from '../reader/election.ts';

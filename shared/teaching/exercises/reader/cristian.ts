@@ -3,7 +3,7 @@
  * each exchange, like a column of the question's table. Named clients have one exchange each.
  */
 import { type Duration, half, magnitude, milliseconds, none, seconds, sum } from '../../../core/time.ts';
-import { formatExact } from '../../../simulation/scenario/text.ts';
+import { formatExact } from '../../../scenarios/text.ts';
 import { maxRealOffset } from '../cluster.ts';
 import type { Flag } from '../fields.ts';
 import { splitMinDelays } from '../min-delays.ts';

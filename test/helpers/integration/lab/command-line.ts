@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { ConsoleTimeout, fetchState, sendCommand } from '../../../../services/lab/client/console-client.ts';
-import { privateFolder } from '../../../../services/lab/client/run-file.ts';
+import { privateFolder } from '../../../../services/launcher/run-file.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { untilAnswer } from '../../until.ts';
 
@@ -123,4 +123,4 @@ async function startCluster(
   };
 }
 
-export { isAlive } from '../../../../services/lab/client/run-file.ts';
+export { isAlive } from '../../../../services/launcher/run-file.ts';

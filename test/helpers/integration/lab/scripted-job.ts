@@ -3,7 +3,7 @@
  * finish at all.
  */
 import { isMainThread } from 'node:worker_threads';
-import { usageFailure } from '../../../../services/lab/failure.ts';
+import { usageFailure } from '../../../../services/common/cli/failure.ts';
 import type { JobDefinition } from '../../../../services/lab/parallel/job.ts';
 
 export interface Script {

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import pino from 'pino';
 import { readConfig } from '../../../../services/common/config/node-config.ts';
-import { privateFolder } from '../../../../services/lab/client/run-file.ts';
+import { privateFolder } from '../../../../services/launcher/run-file.ts';
 import { type RunningNode, startNode } from '../../../../services/node/node.ts';
 import { until } from '../../until.ts';
 

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { eventLogger } from '../../../../services/common/event-log/event-log.ts';
 import { initialSyncState, withLeader } from '../../../../shared/algorithms/clocks/sync-state.ts';
 import { electionNames, isElectionKind } from '../../../../shared/algorithms/elections/index.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { realLimits } from '../../../helpers/unit/clock-limits.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { hasSignals } from '../../../../services/common/platform.ts';
 import { createProgramLauncher } from '../../../../services/common/program/launcher.ts';
-import { createPool } from '../../../../services/lab/check/pool.ts';
+import { createPool } from '../../../../services/grader/check/pool.ts';
 import { isRunning } from '../../../helpers/integration/is-running.ts';
 import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';

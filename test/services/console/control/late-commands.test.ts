@@ -2,8 +2,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createNodeCommands } from '../../../../services/console/control/node-commands.ts';
 import { createProcessChannel } from '../../../../services/console/control/process-channel.ts';
-import { serveConsoleRequests } from '../../../../services/lab/client/console-requests.ts';
-import { createTimedFaults } from '../../../../services/lab/client/timed-faults.ts';
+import { serveConsoleRequests } from '../../../../services/launcher/console-requests.ts';
+import { createTimedFaults } from '../../../../services/launcher/timed-faults.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

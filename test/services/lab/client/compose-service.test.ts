@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
-import { writeTokenFile } from '../../../../services/console/server/token-file.ts';
+import { writeTokenFile } from '../../../../services/console/access/token-file.ts';
 import { clusterOfService } from '../../../../services/lab/client/compose-service.ts';
 import { seconds } from '../../../../shared/core/time.ts';
 import { hasFileModes } from '../../../helpers/platform.ts';

@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { sendRequest } from '../../../../services/common/net/request.ts';
-import { openControlServer } from '../../../../services/lab/launcher/control-server.ts';
+import { openControlServer } from '../../../../services/launcher/control-server.ts';
 
 const body = '{"verb":"kill","node":"kmc"}';
 

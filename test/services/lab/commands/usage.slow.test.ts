@@ -4,7 +4,7 @@ import { devNull } from 'node:os';
 import { Command } from 'commander';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { commandSources } from '../../../../services/lab/commands/index.ts';
-import { helpTopics } from '../../../../services/lab/help.ts';
+import { helpTopics } from '../../../../services/lab/help/help.ts';
 import { runLab } from '../../../../services/lab/program.ts';
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
 import { linkCommandNames, nodeCommandNames } from '../../../../shared/runtime/faults/types.ts';

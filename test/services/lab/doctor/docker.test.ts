@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { expect, it } from 'vitest';
 import { checkOneDrive, checkVersion } from '../../../../services/lab/doctor/docker.ts';
-import { findComposePortProblems } from '../../../../services/lab/launcher/ports.ts';
+import { findComposePortProblems } from '../../../../services/launcher/ports.ts';
 
 it.each([
   ['Compose', 'v2.2.3', 'warning'],

@@ -5,10 +5,10 @@
 import { expect, it } from 'vitest';
 import { commonSpan } from '../../../../services/lab/runner/collected-history.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
+import { guessScenario } from '../../../../shared/histories/replay/guess.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
-import { guessScenario } from '../../../../shared/simulation/replay/guess.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import { checkRun } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { prepareHistory } from '../../../helpers/prepare-history.ts';
 import { isFailureBeyondGaps } from '../../../helpers/verdicts.ts';

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { withContainerTiming } from '../../../../services/lab/runner/container-timing.ts';
 import { sharedEnvironment } from '../../../../services/lab/runner/environment.ts';
 import { milliseconds } from '../../../../shared/core/time.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import { checkRun } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 const changed = scenarios.filter((scenario) => withContainerTiming(scenario) !== scenario);

@@ -14,9 +14,9 @@ import type { NodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds } from '../../../../shared/core/time.ts';
 import { processCommands } from '../../../../shared/monitor/commands/process-commands.ts';
 import { mapFaultNodes, rulesOfFault } from '../../../../shared/runtime/faults/types.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import { baseLinkRulesOf, configOf } from '../../../../shared/simulation/scenario/scenario.ts';
-import { commandOf } from '../../../../shared/simulation/scenario/text.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import { baseLinkRulesOf, configOf } from '../../../../shared/scenarios/scenario.ts';
+import { commandOf } from '../../../../shared/scenarios/text.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,7 +1,7 @@
 /** The external merge sort of events. */
 import { expect, it } from 'vitest';
 import { EventSorter } from '../../../../services/lab/runner/event-sorter.ts';
-import { inTimeOrder } from '../../../../shared/simulation/formats/history.ts';
+import { inTimeOrder } from '../../../../shared/histories/file/history.ts';
 
 it.each([1, 500, 1e9])('sorts as `inTimeOrder` does, ties included, in batches of %i characters', (batchCharacters) => {
   const events = Array.from({ length: 300 }, (_, i) => ({ trueUs: (i * 37) % 11, seq: (i * 5) % 3, i }));

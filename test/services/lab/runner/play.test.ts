@@ -1,6 +1,6 @@
 /** A run reports each switch that changed nothing. */
 import { expect, it } from 'vitest';
-import { runLongTask } from '../../../../services/lab/long-task.ts';
+import { runLongTask } from '../../../../services/common/cli/long-task.ts';
 import { startPlayback } from '../../../../services/lab/runner/play.ts';
 import { scenarioOf } from '../../../helpers/sim/scenario-of.ts';
 

@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readScenarioFile } from '../../../../services/lab/runner/scenario-source.ts';
-import { toScenarioFile } from '../../../../shared/simulation/scenario/file/writer.ts';
-import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
+import { toScenarioFile } from '../../../../shared/scenarios/file/writer.ts';
+import { checkRun } from '../../../../shared/scenarios/scenario.ts';
 import { lockstep, temporaryFolder } from '../../../helpers/run-command.ts';
 import { simulateWithinLimits } from '../../../helpers/simulate-within-limits.ts';
 

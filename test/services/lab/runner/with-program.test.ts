@@ -4,9 +4,9 @@ import { normalize } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parseCommand } from '../../../../services/console/control/commands.ts';
 import { applyProgramFlags } from '../../../../services/lab/runner/with-program.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import { parseClusterCommand } from '../../../../shared/scenarios/command-parser.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
 
 const split = scenarios.find(({ name }) => name === 'split-classic');
 const file = { lockstep: 2, name: 'mine', nodes: 3, election: 'program', span: '5s', expect: { leader: 'tapmi' } };

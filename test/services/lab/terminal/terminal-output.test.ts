@@ -2,13 +2,13 @@
 
 import type { WriteStream } from 'node:tty';
 import { describe, expect, it } from 'vitest';
+import { wrapLine } from '../../../../services/common/cli/text.ts';
 import { formatLeaderLine, formatUrlLines, webUiUrl } from '../../../../services/console/report.ts';
 import { checkMemory } from '../../../../services/lab/commands/cluster/doctor.ts';
 import { checkSecondUp } from '../../../../services/lab/doctor/docker.ts';
 import { changesOf } from '../../../../services/lab/terminal/changes.ts';
 import { createScreen, truncateLine } from '../../../../services/lab/terminal/screen.ts';
 import { formatStatus, formatStatusTable, plain } from '../../../../services/lab/terminal/table.ts';
-import { wrapLine } from '../../../../services/lab/terminal/text.ts';
 import { formatWindow } from '../../../../services/lab/up/table-layout.ts';
 import { verdictOf } from '../../../../shared/checkers/verdict.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';

@@ -1,9 +1,9 @@
 /** What every screen says while members do not run, and of a violation that is over. */
 import { describe, expect, it } from 'vitest';
 import { formatStatus } from '../../../../services/lab/terminal/table.ts';
+import { partStatusOf } from '../../../../services/web/components/part-view/part-status.ts';
 import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
-import { lockLineOf, verdictLineOf, violationLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
-import { partStatusOf } from '../../../../services/web/views/part-view/part-status.ts';
+import { lockLineOf, verdictLineOf, violationLineOf } from '../../../../services/web/data/analysis/summary-lines.ts';
 import { problemsOf, splitByStanding } from '../../../../shared/checkers/standing.ts';
 import { granteeOf } from '../../../../shared/monitor/frames/leaders.ts';
 import { findAlerts, withoutOutdated } from '../../../../shared/monitor/sentences/alerts.ts';

@@ -1,18 +1,18 @@
 /** The chart of the last minute, and its title, for clocks that drift visibly. */
 
 import { describe, expect, it } from 'vitest';
+import { layOutChart } from '../../../../services/web/components/clock-chart/chart-layout.ts';
+import { describeBound, describeSpread } from '../../../../services/web/components/clock-chart/spread-sentences.ts';
+import { partStatusOf } from '../../../../services/web/components/part-view/part-status.ts';
 import { lastMinuteOf, measureSpread, offsetRangeOf } from '../../../../services/web/data/analysis/last-minute.ts';
 import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
+import { violationLineOf } from '../../../../services/web/data/analysis/summary-lines.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { clockStateOf } from '../../../../services/web/text/states.ts';
 import { findDecision, listDecisions } from '../../../../services/web/views/clocks/corrections.ts';
-import { layOutChart } from '../../../../services/web/views/overview/chart-layout.ts';
-import { describeBound, describeSpread } from '../../../../services/web/views/overview/spread-sentences.ts';
-import { violationLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
-import { partStatusOf } from '../../../../services/web/views/part-view/part-status.ts';
+import { textWidth } from '../../../../shared/diagrams/labels.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
-import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
 import { storeAfter, storeAfterFile } from '../../../helpers/browser/simulated-store.ts';
 
 const plain = (text) => text.replaceAll('\u00a0', ' ');

@@ -4,21 +4,21 @@
  */
 
 import { describe, expect, it } from 'vitest';
+import { sidesOf } from '../../../../services/web/components/leader/leader-layout.ts';
+import { timeLeft } from '../../../../services/web/components/leader/timeouts.ts';
+import { lockLineOf, verdictLineOf } from '../../../../services/web/data/analysis/summary-lines.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
 import { Store } from '../../../../services/web/data/state/store.ts';
-import { sidesOf } from '../../../../services/web/views/overview/leader-layout.ts';
-import { lockLineOf, verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
-import { timeLeft } from '../../../../services/web/views/overview/timeouts.ts';
+import { layOutInGroups, stepsFor } from '../../../../shared/diagrams/in-groups.ts';
+import { textWidth } from '../../../../shared/diagrams/labels.ts';
 import { describeChange } from '../../../../shared/monitor/sentences/changes.ts';
 import { describeStep } from '../../../../shared/monitor/steps/arrows.ts';
 import { electionDiagramOf, isStartUp, selectMessages } from '../../../../shared/monitor/steps/election/diagram.ts';
 import { briefResultOf, describeOutcome } from '../../../../shared/monitor/steps/election/facts.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
-import { layOutInGroups, stepsFor } from '../../../../shared/simulation/diagram/in-groups.ts';
-import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
 import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
 
 it('blames no fault while the nodes start', () => {

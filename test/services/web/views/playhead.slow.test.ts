@@ -13,7 +13,7 @@ import { families, familyOf } from '../../../../services/web/styles/message-styl
 import { between, pick, stream } from '../../../../shared/core/random.ts';
 import { leadersOf } from '../../../../shared/monitor/frames/leaders.ts';
 import { eventsForViewers } from '../../../../shared/monitor/viewer-data.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
 import { createSimulatedConsole } from '../../../helpers/browser/simulated-console.ts';
 
 const spanS = 9;

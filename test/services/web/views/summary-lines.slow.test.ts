@@ -1,11 +1,11 @@
 /** The Overview's line about the verdicts follows the present. */
 import { expect, it } from 'vitest';
+import { verdictLineOf } from '../../../../services/web/data/analysis/summary-lines.ts';
 import { stateAt } from '../../../../services/web/data/history/state-at.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../../services/web/data/simulation/worker/cluster.ts';
 import { Store } from '../../../../services/web/data/state/store.ts';
-import { verdictLineOf } from '../../../../services/web/views/overview/summary-lines.ts';
 
 /** The line after each step of the run. */
 function linesOf(edits, untilS) {

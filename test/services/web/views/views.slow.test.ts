@@ -11,7 +11,7 @@ import {
   followsUnfinishedSlew,
   isZeroRound,
 } from '../../../../services/web/views/clocks/corrections.ts';
-import { roundsIn } from '../../../../shared/monitor/journal/rounds.ts';
+import { roundsIn } from '../../../../shared/monitor/facts/rounds.ts';
 import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { explainCorrection } from '../../../../shared/monitor/steps/clocks/explain.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';

@@ -1,13 +1,13 @@
 /** Each link of a chapter shows what its command prints. `chapter-links.long.browser.test.ts` follows a link of each kind. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { answerQuestion } from '../../../../services/web/coursework/answers/answer.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { decodeSharedRun } from '../../../../services/web/data/simulation/experiment/shared-run.ts';
 import { withParsedFile } from '../../../../services/web/data/simulation/scenario-file.ts';
 import { parseUrlState } from '../../../../services/web/data/state/url-state.ts';
-import { answerQuestion } from '../../../../services/web/views/exercises/answer.ts';
 import { renderManual } from '../../../../services/web/vite-plugins/manual/manual.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
 import { parseExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 import { argumentsOf, chapters } from '../../../helpers/docs/chapters.ts';
 import { lockstep } from '../../../helpers/run-command.ts';

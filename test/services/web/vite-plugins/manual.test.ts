@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { answerQuestion } from '../../../../services/web/coursework/answers/answer.ts';
 import { prepareExperiment } from '../../../../services/web/data/simulation/experiment/experiment.ts';
 import { decodeSharedRun } from '../../../../services/web/data/simulation/experiment/shared-run.ts';
 import { withParsedFile } from '../../../../services/web/data/simulation/scenario-file.ts';
 import { parseUrlState } from '../../../../services/web/data/state/url-state.ts';
 import { lessons } from '../../../../services/web/lessons/index.ts';
 import { chapterUrls } from '../../../../services/web/text/chapters.ts';
-import { answerQuestion } from '../../../../services/web/views/exercises/answer.ts';
 import { renderManual } from '../../../../services/web/vite-plugins/manual/manual.ts';
 import { renderMarkdown } from '../../../../services/web/vite-plugins/manual/page.ts';
 import { findRun } from '../../../../services/web/vite-plugins/manual/run-links.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
 import { flagsOf } from '../../../../shared/teaching/exercises/fields.ts';
 import { parseExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 import { lessonTitles } from '../../../../shared/teaching/lesson-titles.ts';

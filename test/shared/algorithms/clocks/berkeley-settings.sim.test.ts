@@ -1,7 +1,7 @@
 /** Both Berkeley's algorithm and its checker use the configured settings. */
 import { expect, it } from 'vitest';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import { checkRun, finalClocks } from '../../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
+import { checkRun, finalClocks } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 function run(fields) {

@@ -5,7 +5,7 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { clusterOf } from '../../../../services/lab/launcher/cluster.ts';
+import { clusterOf } from '../../../../services/launcher/cluster.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { milliseconds, ppm, seconds } from '../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';

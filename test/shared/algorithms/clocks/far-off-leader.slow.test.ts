@@ -6,8 +6,8 @@ import type { NodeId } from '../../../../shared/core/protocol.ts';
 import type { TrueTime } from '../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { type ClockAt, clockAt, isWithinBound } from '../../../../shared/runtime/oracle.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import { checkerOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
+import { checkerOf } from '../../../../shared/scenarios/scenario.ts';
 import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 const members = {

@@ -5,14 +5,14 @@
 import { describe, expect, it } from 'vitest';
 import { protocolConfig } from '../../../../services/common/config/protocol-config.ts';
 import { firstRoundExplainer } from '../../../../services/common/first-round.ts';
-import { clusterOf } from '../../../../services/lab/launcher/cluster.ts';
+import { clusterOf } from '../../../../services/launcher/cluster.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
+import { writeHistorySpan } from '../../../../shared/histories/file/history.ts';
+import { scenarioConfigOf } from '../../../../shared/histories/file/run-record.ts';
+import { checkReplay, replayOf } from '../../../../shared/histories/replay/replay.ts';
 import { errorAt } from '../../../../shared/runtime/oracle.ts';
-import { writeHistorySpan } from '../../../../shared/simulation/formats/history.ts';
-import { scenarioConfigOf } from '../../../../shared/simulation/formats/run-record.ts';
-import { checkReplay, replayOf } from '../../../../shared/simulation/replay/replay.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import { checkerOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
+import { checkerOf } from '../../../../shared/scenarios/scenario.ts';
 import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { parseHistory } from '../../../helpers/released-history.ts';
 

@@ -3,12 +3,12 @@
  * that error. The true verdicts are known exactly. A check across hosts may be inconclusive, but must never be wrong.
  */
 import { describe, expect, it } from 'vitest';
-import { ClockChecker } from '../../../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../../../shared/checkers/clock/clock.ts';
 import type { VerdictKind } from '../../../../shared/checkers/verdict.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { type Duration, later, milliseconds, minus, none, ppm, sum } from '../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 const { history } = runScenario(scenarios.find(({ name }) => name === 'convergence') ?? expect.fail());

@@ -1,6 +1,6 @@
 /** The smallest scenarios in which a large jump, a partition or a restart can move the group to a wrong time. */
 import { describe, expect, it } from 'vitest';
-import { checkRun, verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { checkRun, verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { runClocks } from '../../../helpers/sim/run-clocks.ts';
 import { summaryOf } from '../../../helpers/summary-of.ts';
 

@@ -1,8 +1,8 @@
 /** The clock algorithms recover from faults that they cannot notice, and one wrong clock does not move the others. */
 import { expect, it } from 'vitest';
 import { isWithinBound } from '../../../../shared/runtime/oracle.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import { checkRun, finalClocks } from '../../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
+import { checkRun, finalClocks } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 function play(fields: object) {

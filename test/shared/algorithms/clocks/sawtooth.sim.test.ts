@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { spreadOf } from '../../../../shared/runtime/clock-agreement.ts';
 import { errorAt } from '../../../../shared/runtime/oracle.ts';
-import { defaultNodes } from '../../../../shared/simulation/scenario/default-cluster.ts';
-import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { defaultNodes } from '../../../../shared/scenarios/default-cluster.ts';
+import { verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { runClocks } from '../../../helpers/sim/run-clocks.ts';
 
 const nodes = defaultNodes

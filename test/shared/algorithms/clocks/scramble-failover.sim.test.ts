@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { errorAt } from '../../../../shared/runtime/oracle.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
+import { verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 it.each([

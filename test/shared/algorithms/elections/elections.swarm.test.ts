@@ -8,7 +8,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Mode } from '../../../../shared/algorithms/elections/config.ts';
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
-import { ClockChecker } from '../../../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../../../shared/checkers/clock/clock.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { between, pick, type Random, stream } from '../../../../shared/core/random.ts';

@@ -2,13 +2,13 @@
  * A leader is paused, is not replaced, and continues in the same term. Its lock and clock services must continue too.
  */
 import { expect, it } from 'vitest';
-import { autoElectionScenario, typicalScenario } from '../../../../services/lab/mutants/clusters.ts';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { later, milliseconds, seconds, type TrueTime } from '../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
+import { checkRun } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import { autoElectionScenario, typicalScenario } from '../../../../tools/mutants/clusters.ts';
 
 it.each(lockNames)('a resumed leader continues to serve the lock %s', (algorithm) => {
   const pauses = [6, 9, 12].flatMap(

@@ -6,8 +6,8 @@
 import { describe, expect, it } from 'vitest';
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
+import { ElectionChecker } from '../../../../shared/checkers/election/election.ts';
 import type { FinishedElection } from '../../../../shared/checkers/election/tracker.ts';
-import { ElectionChecker } from '../../../../shared/checkers/election.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { seconds } from '../../../../shared/core/time.ts';
 import { algorithms, ElectionCluster } from '../../../helpers/sim/election-cluster.ts';

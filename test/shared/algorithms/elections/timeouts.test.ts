@@ -5,8 +5,8 @@
 import { expect, it } from 'vitest';
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
 import { seconds } from '../../../../shared/core/time.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import { checkRun, type Run } from '../../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
+import { checkRun, type Run } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 const variants = [...electionNames.map((name) => [name, 'classic'] as const), ['bully', 'safe'] as const];

@@ -22,7 +22,7 @@ import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import type { MemberState, Node } from '../../../../shared/runtime/node/node.ts';
 import { readEvent } from '../../../../shared/runtime/wire/events.ts';
 import { type Frame, findImplausibility } from '../../../../shared/runtime/wire/wire.ts';
-import { checkerOf, type Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
+import { checkerOf, type Scenario } from '../../../../shared/scenarios/scenario.ts';
 import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 const ledger = nodeId(103);

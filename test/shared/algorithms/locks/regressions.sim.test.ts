@@ -9,7 +9,7 @@ import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, none, ppm, seconds } from '../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { checkerOf, type Scenario, type TimelineEntry } from '../../../../shared/simulation/scenario/scenario.ts';
+import { checkerOf, type Scenario, type TimelineEntry } from '../../../../shared/scenarios/scenario.ts';
 import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 interface RegressionCase {

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import type { Scenario } from '../../../../shared/scenarios/scenario.ts';
 import { measureSections, runAndCheck } from '../../../helpers/sim/sections.ts';
 import { amount, swarm } from '../../../helpers/swarm/swarm.ts';
 

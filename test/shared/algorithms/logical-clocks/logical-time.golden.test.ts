@@ -1,7 +1,7 @@
 /** The shortest scenario again, with the Lamport, vector and hybrid timestamp on each line of its transcript. */
 import { expect, it } from 'vitest';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import { checkRun } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { formatRunReport } from '../../../helpers/run-report.ts';
 

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ElectionConfig } from '../../../../shared/algorithms/elections/config.ts';
 import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
-import { ElectionChecker } from '../../../../shared/checkers/election.ts';
+import { ElectionChecker } from '../../../../shared/checkers/election/election.ts';
 import type { TrueTime } from '../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 

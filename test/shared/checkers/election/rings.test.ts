@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { Dispatcher } from '../../../../shared/checkers/dispatcher.ts';
 import { ringInvariants } from '../../../../shared/checkers/election/rings.ts';
-import { Observer } from '../../../../shared/checkers/observer.ts';
+import { Observer } from '../../../../shared/checkers/observer/observer.ts';
 import { incarnation, nodeId, type Term } from '../../../../shared/core/protocol.ts';
 import { none, type TrueTime } from '../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';

@@ -1,8 +1,8 @@
 /** Tests the election tracker: when an election ends, and which elections the message count formulas do not cover. */
 import { describe, expect, it } from 'vitest';
 import { checkElectionCounts } from '../../../../shared/checkers/election/counts.ts';
+import { ElectionChecker } from '../../../../shared/checkers/election/election.ts';
 import type { FinishedElection } from '../../../../shared/checkers/election/tracker.ts';
-import { ElectionChecker } from '../../../../shared/checkers/election.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { encodeReason } from '../../../../shared/core/reasons.ts';
 import { milliseconds, type TrueTime } from '../../../../shared/core/time.ts';

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { MutexAlgorithm } from '../../../../shared/algorithms/locks/config.ts';
-import { MutexChecker } from '../../../../shared/checkers/mutex.ts';
+import { MutexChecker } from '../../../../shared/checkers/mutex/mutex.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { type Duration, seconds } from '../../../../shared/core/time.ts';

@@ -1,7 +1,7 @@
 /** A deadlock of Maekawa's lock is reported if and only if the history shows one. This also tests the oracle. */
 import { expect, it } from 'vitest';
-import { deadlock } from '../../../../shared/simulation/scenario/catalog/mutex/crash.ts';
-import { checkRun, verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { deadlock } from '../../../../shared/scenarios/catalog/mutex/crash.ts';
+import { checkRun, verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../../helpers/sim/scenario-of.ts';
 import { checkDeadlocks } from '../../../helpers/swarm/deadlock-oracle.ts';

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { MutexChecker } from '../../../../shared/checkers/mutex.ts';
+import { MutexChecker } from '../../../../shared/checkers/mutex/mutex.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 import { MutexHistory } from '../../../helpers/unit/mutex-history.ts';

@@ -4,7 +4,7 @@
  * until the cluster has recovered from that fault.
  */
 import { describe, expect, it } from 'vitest';
-import type { MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
+import type { MutexCheckerConfig } from '../../../../shared/checkers/mutex/mutex.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
 import type { EventBody } from '../../../../shared/runtime/history.ts';

@@ -4,7 +4,7 @@ import { chartOfRun, samplesOfRun } from '../../../../shared/monitor/steps/clock
 import { drawChart } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
 import { convergenceTeller } from '../../../../shared/monitor/steps/clocks/teller.ts';
 import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
-import { asymmetry } from '../../../../shared/simulation/scenario/catalog/clock/estimation.ts';
+import { asymmetry } from '../../../../shared/scenarios/catalog/clock/estimation.ts';
 import { plain } from '../../../helpers/sim/stories.ts';
 import { clusterOf, journalRun } from '../../../helpers/swarm/journal-run.ts';
 import { WatchedCluster } from '../../../helpers/swarm/watched-cluster.ts';

@@ -7,7 +7,7 @@ import { SimulatedCluster } from '../../../../services/web/data/simulation/worke
 import { Store } from '../../../../services/web/data/state/store.ts';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { stream } from '../../../../shared/core/random.ts';
-import { absentNodesOf, waitsFor } from '../../../../shared/monitor/frames/waits.ts';
+import { absentNodesOf, waitsFor } from '../../../../shared/monitor/facts/waits.ts';
 import { RunJournal } from '../../../../shared/monitor/journal/run-journal.ts';
 
 const members = homeScenario.nodes.filter(({ role }) => role === 'member');

@@ -1,7 +1,7 @@
 /** Every arrow and every fact of the elections, partitions, switches and changes agrees with the history. */
 import { expect, it } from 'vitest';
+import { layOutInGroups } from '../../../../shared/diagrams/in-groups.ts';
 import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
-import { layOutInGroups } from '../../../../shared/simulation/diagram/in-groups.ts';
 import { expectTrueChanges, expectTruePartition } from '../../../helpers/swarm/change-facts.ts';
 import { clusterOf, journalRun, randomJournalRun } from '../../../helpers/swarm/journal-run.ts';
 import { expectTrueTelling, isLeaderEpisode } from '../../../helpers/swarm/leader-oracle.ts';

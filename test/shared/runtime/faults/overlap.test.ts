@@ -5,8 +5,8 @@ import { nodeId } from '../../../../shared/core/protocol.ts';
 import { milliseconds, type TrueTime } from '../../../../shared/core/time.ts';
 import { Links } from '../../../../shared/runtime/faults/links.ts';
 import { mapFaultNodes } from '../../../../shared/runtime/faults/types.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import type { Scenario } from '../../../../shared/simulation/scenario/scenario.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
+import type { Scenario } from '../../../../shared/scenarios/scenario.ts';
 import { createScenarioSimulator, runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 
 function read(timeline: readonly string[]): Scenario {

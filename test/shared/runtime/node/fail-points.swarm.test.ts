@@ -11,7 +11,7 @@ import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { between, stream } from '../../../../shared/core/random.ts';
 import { elapsed, later, milliseconds, seconds, type TrueTime } from '../../../../shared/core/time.ts';
-import { checkerOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { checkerOf } from '../../../../shared/scenarios/scenario.ts';
 import type { Process } from '../../../../shared/simulation/simulator/process.ts';
 import { type RandomClusterOptions, randomCluster } from '../../../../shared/simulation/simulator/random-cluster.ts';
 import { createScenarioSimulator } from '../../../../shared/simulation/simulator/run-scenario.ts';

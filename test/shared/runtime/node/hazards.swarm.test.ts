@@ -6,24 +6,24 @@
  */
 
 import { expect, it } from 'vitest';
-import { singleElectionScenario } from '../../../../services/lab/mutants/clusters.ts';
-import { mutants } from '../../../../services/lab/mutants/index.ts';
-import { findAlarms, findBugs } from '../../../../services/lab/mutants/mutant.ts';
+import type { MutexConfig } from '../../../../shared/algorithms/locks/config.ts';
+import { isFailure } from '../../../../shared/checkers/verdict.ts';
+import { milliseconds, seconds } from '../../../../shared/core/time.ts';
+import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import { manualMutex, mutexNodes, requestsAt } from '../../../../shared/scenarios/catalog/mutex/cluster.ts';
+import { checkRun, type Scenario, type TimelineEntry } from '../../../../shared/scenarios/scenario.ts';
+import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import { singleElectionScenario } from '../../../../tools/mutants/clusters.ts';
+import { mutants } from '../../../../tools/mutants/index.ts';
+import { findAlarms, findBugs } from '../../../../tools/mutants/mutant.ts';
 import {
   isTimer,
   type Mutation,
   mutateInputs,
   mutateState,
   updateMemberState,
-} from '../../../../services/lab/mutants/mutations.ts';
-import type { MutexConfig } from '../../../../shared/algorithms/locks/config.ts';
-import { isFailure } from '../../../../shared/checkers/verdict.ts';
-import { milliseconds, seconds } from '../../../../shared/core/time.ts';
-import { constantDelay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import { manualMutex, mutexNodes, requestsAt } from '../../../../shared/simulation/scenario/catalog/mutex/cluster.ts';
-import { checkRun, type Scenario, type TimelineEntry } from '../../../../shared/simulation/scenario/scenario.ts';
-import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+} from '../../../../tools/mutants/mutations.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 
 interface Hazard {

@@ -8,7 +8,7 @@ import { stream } from '../../../../shared/core/random.ts';
 import { decodeReason } from '../../../../shared/core/reasons.ts';
 import { milliseconds, seconds } from '../../../../shared/core/time.ts';
 import { abandonedMembers } from '../../../../shared/runtime/node/node.ts';
-import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { algorithms, ElectionCluster } from '../../../helpers/sim/election-cluster.ts';
 import { scenarioOf } from '../../../helpers/sim/scenario-of.ts';

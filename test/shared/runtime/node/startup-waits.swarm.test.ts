@@ -10,7 +10,7 @@ import { pick, randomInteger, stream } from '../../../../shared/core/random.ts';
 import { seconds } from '../../../../shared/core/time.ts';
 import { abandonedMembers } from '../../../../shared/runtime/node/node.ts';
 import { defersClaim } from '../../../../shared/runtime/node/startup-waits.ts';
-import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../../helpers/sim/scenario-of.ts';
 import { isReplay, swarm } from '../../../helpers/swarm/swarm.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { seconds } from '../../../../shared/core/time.ts';
 import { messages } from '../../../../shared/runtime/wire/messages.ts';
-import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
+import { checkRun } from '../../../../shared/scenarios/scenario.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { bully, cristian, launcher, ricartAgrawala, scenarioOf, send, timer } from '../../../helpers/unit/fake.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seconds } from '../../../../shared/core/time.ts';
-import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
+import { checkRun } from '../../../../shared/scenarios/scenario.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { berkeley, bully, launcher, scenarioOf } from '../../../helpers/unit/fake.ts';
 

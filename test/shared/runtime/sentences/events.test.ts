@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { decodeReason } from '../../../../shared/core/reasons.ts';
 import { describeDuration, describeSigned } from '../../../../shared/core/text/duration.ts';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
+import { readHistory } from '../../../../shared/histories/file/history-reader.ts';
 import { sentenceOf } from '../../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../../shared/runtime/sentences/grammar.ts';
-import { readHistory } from '../../../../shared/simulation/formats/history-reader.ts';
 import { readReleased, releasedFiles } from '../../../helpers/released-files.ts';
 
 const nameOf = (id: number): string => `p${id}`;

@@ -8,11 +8,11 @@ import type { Algorithm, Mode } from '../../../../shared/algorithms/elections/co
 import { electionNames } from '../../../../shared/algorithms/elections/index.ts';
 import { lockMutants, mutateLock } from '../../../../shared/algorithms/locks/mutants.ts';
 import { nodeId } from '../../../../shared/core/protocol.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
+import { checkRun } from '../../../../shared/scenarios/scenario.ts';
 import { modelCheckElection } from '../../../../shared/simulation/model-check/elections.ts';
 import { modelCheckLock } from '../../../../shared/simulation/model-check/locks.ts';
 import { searchRegister } from '../../../../shared/simulation/model-check/register.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { runToEnd } from '../../../../shared/simulation/simulator/slices.ts';
 

@@ -3,10 +3,10 @@
 import { expect, it } from 'vitest';
 import { milliseconds } from '../../../../shared/core/time.ts';
 import { constantDelay } from '../../../../shared/runtime/faults/delay.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
+import { checkRun } from '../../../../shared/scenarios/scenario.ts';
 import { figuresOf } from '../../../../shared/simulation/report/figures.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import { checkRun } from '../../../../shared/simulation/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { measureMutex } from '../../../helpers/sim/measure.ts';
 

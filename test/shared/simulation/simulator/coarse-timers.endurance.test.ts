@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { simulatorOnlySettings } from '../../../../services/lab/runner/environment.ts';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import { type Run, verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import { type Run, verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { randomCluster } from '../../../../shared/simulation/simulator/random-cluster.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { listSurprises, runWithTicks } from '../../../helpers/sim/coarse-timers.ts';

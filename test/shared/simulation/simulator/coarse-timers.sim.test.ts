@@ -1,8 +1,8 @@
 /** No verdict depends on timers that are finer than those of Windows. The file of this name in endurance has more runs. */
 import { expect, it } from 'vitest';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
-import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
+import { verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { exerciseNames, exercises } from '../../../../shared/teaching/exercises/index.ts';
 import { listSurprises, runWithTicks } from '../../../helpers/sim/coarse-timers.ts';
 

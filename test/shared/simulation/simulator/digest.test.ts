@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { text } from '../../../../shared/runtime/wire/event-schema.ts';
 import { events } from '../../../../shared/runtime/wire/events.ts';
-import { scenarios } from '../../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios } from '../../../../shared/scenarios/catalog/index.ts';
 import { digestOf, proseFields } from '../../../../shared/simulation/simulator/digest.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { parseDelay } from '../../../../shared/runtime/faults/delay.ts';
 import { switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
-import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { measureClocks, measureElection, measureMutex } from '../../../helpers/sim/measure.ts';
 import { scenarioOf } from '../../../helpers/sim/scenario-of.ts';

@@ -9,6 +9,7 @@ import { rmSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
+import { howToRepeat, shareOfDay } from '../../../../tools/suites/long/date.ts';
 import { assignments } from '../../../helpers/built-in-assignments.ts';
 import { bugs, writeBug } from '../../../programs/bugs.ts';
 import {
@@ -20,7 +21,6 @@ import {
   subtleBugs,
   wrongSubmissions,
 } from '../../../programs/submissions.ts';
-import { howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const chosenSeeds = process.env.FIRST_SEEDS?.split(',').map(Number);
 const firstSeeds = chosenSeeds ?? shareOfDay([1, 68, 1_000, 271_828_182, 3_141_592_654]);

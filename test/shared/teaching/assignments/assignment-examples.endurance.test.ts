@@ -5,15 +5,15 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
+import { loadAssignment } from '../../../../services/grader/check/assignment.ts';
 import { builtInFolderOf } from '../../../../shared/teaching/assignments/catalogue.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
 import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';
 import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
 import { exampleNames } from '../../../../shared/teaching/assignments/types.ts';
+import { firstSeedOfDay, howToRepeat, shareOfDay } from '../../../../tools/suites/long/date.ts';
 import { exampleBugs, launchInProcess } from '../../../programs/examples.ts';
-import { firstSeedOfDay, howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const seeds = Number(process.env.EXAMPLE_SEEDS ?? 20);
 const allFirstSeeds = Array.from({ length: 10 }, (_, i) => 1 + 1_001 * i);

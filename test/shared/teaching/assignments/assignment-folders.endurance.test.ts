@@ -3,12 +3,12 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { assignmentNames } from '../../../../shared/teaching/assignments/types.ts';
+import { howToRepeat, shareOfDay } from '../../../../tools/suites/long/date.ts';
 import { waitForExit } from '../../../helpers/integration/lab/command-line.ts';
 import { createWorkspace, prototypeSource, suggestedCommand } from '../../../programs/workspace.ts';
-import { howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const timeout = 600_000;
-/** `test/services/lab/check/assignment.test.ts` compares every assignment with its folder, so a day plays only one. */
+/** `test/services/grader/check/assignment.test.ts` compares every assignment with its folder, so a day plays only one. */
 const names = process.env.SEEDS === undefined ? shareOfDay(assignmentNames) : assignmentNames;
 
 /** Programs that pass some or all stages. The other assignments get their skeleton, which fails every stage. */

@@ -1,16 +1,16 @@
 /** Each Python program gets the same results with forks as with ordinary starts. A day plays eight, unless `SEEDS` is set. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
-import { createPool } from '../../../../services/lab/check/pool.ts';
-import { checkStages } from '../../../../services/lab/check/stages.ts';
+import { loadAssignment } from '../../../../services/grader/check/assignment.ts';
+import { createPool } from '../../../../services/grader/check/pool.ts';
+import { checkStages } from '../../../../services/grader/check/stages.ts';
+import { howToRepeat, shareOfDay } from '../../../../tools/suites/long/date.ts';
 import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { applyEdits, bugs } from '../../../programs/bugs.ts';
 import { writeFiles } from '../../../programs/messy-class.ts';
 import { hasPython } from '../../../programs/released.ts';
 import { python, solutions } from '../../../programs/solutions.ts';
 import { answerMs, correctSubmissions, subtleBugs, wrongSubmissions } from '../../../programs/submissions.ts';
-import { howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const files = [
   ...Object.entries(solutions).flatMap(([assignment, all]) => all.map(({ name }) => [assignment, name])),

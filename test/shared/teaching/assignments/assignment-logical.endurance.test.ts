@@ -5,10 +5,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { howToRepeat, shareOfDay } from '../../../../tools/suites/long/date.ts';
 import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { launchLogical, logicalVariants } from '../../../programs/logical.ts';
 import { failuresOf, launchSubmission } from '../../../programs/submissions.ts';
-import { howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const allFirstSeeds = [1, 21, 41, 61, 81];
 const firstSeeds = process.env.SEEDS === undefined ? shareOfDay(allFirstSeeds) : allFirstSeeds;

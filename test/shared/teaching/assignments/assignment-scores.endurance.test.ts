@@ -1,7 +1,7 @@
 /** Programs with another algorithm than their assignment asks for get these exact scores with the public seeds. */
 
 import { describe, expect, it, vi } from 'vitest';
-import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
+import { loadAssignment } from '../../../../services/grader/check/assignment.ts';
 import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
 import { assignments } from '../../../helpers/built-in-assignments.ts';

@@ -9,11 +9,12 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
-import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
-import { createPool } from '../../../../services/lab/check/pool.ts';
+import { loadAssignment } from '../../../../services/grader/check/assignment.ts';
+import { createPool } from '../../../../services/grader/check/pool.ts';
 import { formatTable } from '../../../../shared/core/text/table.ts';
 import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
+import { firstSeedOfDay, howToRepeat, shareOfDay } from '../../../../tools/suites/long/date.ts';
 import { assignments } from '../../../helpers/built-in-assignments.ts';
 import { launcher } from '../../../helpers/unit/fake.ts';
 import { variants } from '../../../helpers/unit/variants.ts';
@@ -21,7 +22,6 @@ import { launchInProcess } from '../../../programs/examples.ts';
 import { copySolution, releasedSolutions } from '../../../programs/released.ts';
 import { solutions } from '../../../programs/solutions.ts';
 import { answerMs, correctSubmissions, hasJava, prepareSubmission } from '../../../programs/submissions.ts';
-import { firstSeedOfDay, howToRepeat, shareOfDay } from '../../../tools/long/date.ts';
 
 const firstSeeds = process.env.SEEDS === undefined ? undefined : Number(process.env.SEEDS);
 if (firstSeeds !== undefined && (!Number.isInteger(firstSeeds) || firstSeeds < 1))

@@ -5,7 +5,7 @@
  */
 
 import { expect, it } from 'vitest';
-import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
+import { loadAssignment } from '../../../../services/grader/check/assignment.ts';
 import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
 import { bully, cristian, launcher, ricartAgrawala, send, timer } from '../../../helpers/unit/fake.ts';

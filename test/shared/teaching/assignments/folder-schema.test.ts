@@ -1,7 +1,7 @@
 /** The published JSON Schema and the reference page follow the real schema of an assignment. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { jsonSchemaOf } from '../../../../shared/simulation/scenario/file/json-schema.ts';
+import { jsonSchemaOf } from '../../../../shared/scenarios/file/json-schema.ts';
 import { assignmentFileSchema } from '../../../../shared/teaching/assignments/folder/fields.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
 import { assignmentLimits } from '../../../../shared/teaching/assignments/limits.ts';

@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { stream } from '../../../../shared/core/random.ts';
-import { readScenarioSource } from '../../../../shared/simulation/scenario/file/source.ts';
-import { writeScenario } from '../../../../shared/simulation/scenario/file/writer.ts';
-import { formatTimelineLine } from '../../../../shared/simulation/scenario/text.ts';
+import { readScenarioSource } from '../../../../shared/scenarios/file/source.ts';
+import { writeScenario } from '../../../../shared/scenarios/file/writer.ts';
+import { formatTimelineLine } from '../../../../shared/scenarios/text.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
 import { studentsCopyOf } from '../../../../shared/teaching/assignments/folder/writer.ts';
 import { evaluateFormula } from '../../../../shared/teaching/assignments/formula.ts';

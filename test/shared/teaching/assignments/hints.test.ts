@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { expect, it } from 'vitest';
-import { launchJavaScript } from '../../../../services/web/views/editor/worker/javascript.ts';
+import { launchJavaScript } from '../../../../services/web/coursework/program-runner/javascript.ts';
 import { formatFinding } from '../../../../shared/teaching/assignments/result-lines.ts';
 import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';

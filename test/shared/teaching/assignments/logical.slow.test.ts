@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { simulatorOnlySettings } from '../../../../services/lab/runner/environment.ts';
-import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
-import { toScenarioFile } from '../../../../shared/simulation/scenario/file/writer.ts';
+import { readScenario } from '../../../../shared/scenarios/file/reader.ts';
+import { toScenarioFile } from '../../../../shared/scenarios/file/writer.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { columnsOf } from '../../../../shared/teaching/assignments/columns.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';

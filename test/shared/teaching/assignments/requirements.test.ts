@@ -1,6 +1,6 @@
 /** The rules of an assignment: which stages check them, and what the students' instructions say about them. */
 import { describe, expect, it } from 'vitest';
-import { readStarterFile } from '../../../../services/lab/check/assignment.ts';
+import { readStarterFile } from '../../../../services/grader/check/assignment.ts';
 import { taskOf } from '../../../../services/starter/kit.ts';
 import { readBuiltIn } from '../../../../shared/teaching/assignments/catalogue.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
+import { loadAssignment } from '../../../../services/grader/check/assignment.ts';
 import { readAssignmentFolder } from '../../../../shared/teaching/assignments/folder/reader.ts';
 import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';

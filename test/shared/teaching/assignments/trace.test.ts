@@ -1,6 +1,6 @@
 /** The trace and the hint of a failure, for scenarios that do not depend on any stage. */
 import { expect, it } from 'vitest';
-import { describeCheck } from '../../../../services/web/views/editor/worker/report.ts';
+import { describeCheck } from '../../../../services/web/coursework/program-runner/report.ts';
 import { seconds } from '../../../../shared/core/time.ts';
 import { ProgramError } from '../../../../shared/runtime/program/process.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadAssignment } from '../../../../services/lab/check/assignment.ts';
+import { loadAssignment } from '../../../../services/grader/check/assignment.ts';
 import { assignmentNames, exampleNames } from '../../../../shared/teaching/assignments/types.ts';
 import { findUsualMistakes } from '../../../../shared/teaching/assignments/usual-mistakes.ts';
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { launchJavaScript } from '../../../../services/web/views/editor/worker/javascript.ts';
+import { launchJavaScript } from '../../../../services/web/coursework/program-runner/javascript.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
 import { sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
 import { exercises } from '../../../../shared/teaching/exercises/index.ts';

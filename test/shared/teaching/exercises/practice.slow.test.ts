@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { pick, stream } from '../../../../shared/core/random.ts';
-import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { examples } from '../../../../shared/teaching/exercises/examples.ts';
 import { calculations } from '../../../../shared/teaching/exercises/index.ts';
 import { practices } from '../../../../shared/teaching/exercises/practice.ts';

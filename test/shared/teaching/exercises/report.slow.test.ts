@@ -3,9 +3,9 @@
 import { expect, it } from 'vitest';
 import { lockNames } from '../../../../shared/algorithms/locks/index.ts';
 import { randomInteger, stream } from '../../../../shared/core/random.ts';
-import { textWidth } from '../../../../shared/simulation/diagram/labels.ts';
-import { lightPalette } from '../../../../shared/simulation/diagram/palette.ts';
-import { timeAxisOf } from '../../../../shared/simulation/diagram/time-axis.ts';
+import { textWidth } from '../../../../shared/diagrams/labels.ts';
+import { lightPalette } from '../../../../shared/diagrams/palette.ts';
+import { timeAxisOf } from '../../../../shared/diagrams/time-axis.ts';
 import { drawDiagram } from '../../../../shared/teaching/exercises/diagram.ts';
 import { formatClock, formatSigned, pageColumns } from '../../../../shared/teaching/exercises/format.ts';
 import { exerciseNames, exercises } from '../../../../shared/teaching/exercises/index.ts';

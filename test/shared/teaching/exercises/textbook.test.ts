@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { between, stream } from '../../../../shared/core/random.ts';
-import { verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { verdictsOf } from '../../../../shared/scenarios/scenario.ts';
 import { exercises } from '../../../../shared/teaching/exercises/index.ts';
 import { solve } from '../../../helpers/unit/solve.ts';
 

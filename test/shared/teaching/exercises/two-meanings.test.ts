@@ -1,6 +1,6 @@
 /** An input with two likely meanings gets a question. What the question says to type gives the answer for each meaning. */
 import { expect, it } from 'vitest';
-import { answerQuestion } from '../../../../services/web/views/exercises/answer.ts';
+import { answerQuestion } from '../../../../services/web/coursework/answers/answer.ts';
 import { formatExerciseUrl, parseExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 import { argumentsOf } from '../../../helpers/docs/chapters.ts';
 import { lockstep } from '../../../helpers/run-command.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Journal } from '../../../../shared/monitor/journal/journal.ts';
+import { Journal } from '../../../../shared/monitor/facts/journal.ts';
 import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { writeRecord } from '../../../../shared/teaching/exercises/record.ts';
 import { drawEpisode } from '../../../../shared/teaching/report/figures.ts';

@@ -7,7 +7,7 @@ import { nodeId } from '../../../../../shared/core/protocol.ts';
 import { microseconds, milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
 import { parseDelay } from '../../../../../shared/runtime/faults/delay.ts';
 import type { Role } from '../../../../../shared/runtime/node/node.ts';
-import type { Scenario, ScenarioNode } from '../../../../../shared/simulation/scenario/scenario.ts';
+import type { Scenario, ScenarioNode } from '../../../../../shared/scenarios/scenario.ts';
 
 export interface CustomCluster {
   /** The number of members, or a list of all nodes. */

@@ -25,8 +25,8 @@ import {
 import type { OutcomeOverride } from '../../../../../shared/runtime/faults/links.ts';
 import type { Choice, Node } from '../../../../../shared/runtime/node/node.ts';
 import { parseSwitch } from '../../../../../shared/runtime/node/switch-arguments.ts';
-import type { Action, Scenario, TimelineEntry } from '../../../../../shared/simulation/scenario/scenario.ts';
-import { parseTimelineLine } from '../../../../../shared/simulation/scenario/timeline.ts';
+import type { Action, Scenario, TimelineEntry } from '../../../../../shared/scenarios/scenario.ts';
+import { parseTimelineLine } from '../../../../../shared/scenarios/timeline.ts';
 import { type CustomCluster, scenarioOf } from './custom-cluster.ts';
 import { healPattern, timelinePattern } from './edit-text.ts';
 import { type FileScenario, isFileScenario, scenarioOfFile } from './file-scenario.ts';

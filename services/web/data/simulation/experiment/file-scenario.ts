@@ -3,8 +3,8 @@
  * text of the file. The worker cannot load the parser for scenario files, so the main thread parses the text and adds
  * the result as plain data.
  */
-import { type Expected, expectationsOf } from '../../../../../shared/simulation/scenario/expectations.ts';
-import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { type Expected, expectationsOf } from '../../../../../shared/scenarios/expectations.ts';
+import type { Scenario } from '../../../../../shared/scenarios/scenario.ts';
 
 export interface FileScenario {
   /** The text of the file. */

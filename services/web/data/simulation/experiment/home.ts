@@ -2,8 +2,8 @@
 
 import { type Duration, milliseconds, seconds } from '../../../../../shared/core/time.ts';
 import { uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
-import { defaultNodes, toScenarioNodes } from '../../../../../shared/simulation/scenario/default-cluster.ts';
-import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { defaultNodes, toScenarioNodes } from '../../../../../shared/scenarios/default-cluster.ts';
+import type { Scenario } from '../../../../../shared/scenarios/scenario.ts';
 import type { Experiment } from './experiment.ts';
 import { maxSpan } from './max-span.ts';
 

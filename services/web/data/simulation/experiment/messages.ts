@@ -1,8 +1,8 @@
 /** The messages between the web UI and its simulation worker. */
 
+import type { HistoryFile, HistoryHeader } from '../../../../../shared/histories/file/history.ts';
+import type { RunInfo } from '../../../../../shared/histories/file/run-record.ts';
 import type { ConsoleEvent, HelloFrame, ServerFrame } from '../../../../../shared/monitor/frames/live-frames.ts';
-import type { HistoryFile, HistoryHeader } from '../../../../../shared/simulation/formats/history.ts';
-import type { RunInfo } from '../../../../../shared/simulation/formats/run-record.ts';
 import type { EditAnswers } from './answers.ts';
 import type { Experiment } from './experiment.ts';
 import type { RunResult } from './result.ts';

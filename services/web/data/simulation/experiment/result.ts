@@ -1,7 +1,7 @@
 /** The result of a finished run. */
 
+import type { CheckResult } from '../../../../../shared/scenarios/scenario.ts';
 import { type Figures, figuresOf } from '../../../../../shared/simulation/report/figures.ts';
-import type { CheckResult } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { digestOf } from '../../../../../shared/simulation/simulator/digest.ts';
 import type { RunSource } from './run-source.ts';
 

@@ -1,9 +1,9 @@
 /** A source of frames (the updates that the web UI displays): a simulation in the worker, or a recorded history. */
 
+import type { HistoryHeader } from '../../../../../shared/histories/file/history.ts';
+import type { RunInfo } from '../../../../../shared/histories/file/run-record.ts';
 import type { ConsoleEvent, ServerFrame } from '../../../../../shared/monitor/frames/live-frames.ts';
-import type { HistoryHeader } from '../../../../../shared/simulation/formats/history.ts';
-import type { RunInfo } from '../../../../../shared/simulation/formats/run-record.ts';
-import type { CheckResult, Run } from '../../../../../shared/simulation/scenario/scenario.ts';
+import type { CheckResult, Run } from '../../../../../shared/scenarios/scenario.ts';
 import type { EditAnswers } from './answers.ts';
 
 export interface RunSource {

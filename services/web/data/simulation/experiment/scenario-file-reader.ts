@@ -3,16 +3,11 @@
  * and yaml, so import it on demand.
  */
 
+import { groupDigits, maxHistoryLines, maxRunLength, maxRunNodes } from '../../../../../shared/formats/limits.ts';
 import { workloadOf } from '../../../../../shared/runtime/program/member.ts';
-import {
-  groupDigits,
-  maxHistoryLines,
-  maxRunLength,
-  maxRunNodes,
-} from '../../../../../shared/simulation/formats/limits.ts';
-import { estimateRunSize } from '../../../../../shared/simulation/scenario/file/size.ts';
-import { readScenarioSource } from '../../../../../shared/simulation/scenario/file/source.ts';
-import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { estimateRunSize } from '../../../../../shared/scenarios/file/size.ts';
+import { readScenarioSource } from '../../../../../shared/scenarios/file/source.ts';
+import type { Scenario } from '../../../../../shared/scenarios/scenario.ts';
 import { inLockstepFolder } from '../../../text/commands.ts';
 import { maxSpan } from './max-span.ts';
 import type { SharedRunResult } from './shared-run.ts';

@@ -6,12 +6,12 @@ import type { Algorithm, Mode } from '../../../../../shared/algorithms/elections
 
 import type { MutexAlgorithm } from '../../../../../shared/algorithms/locks/config.ts';
 import { choices } from '../../../../../shared/runtime/node/switch-arguments.ts';
+import type { Scenario } from '../../../../../shared/scenarios/scenario.ts';
 import { modelCheckElection } from '../../../../../shared/simulation/model-check/elections.ts';
 import type { SearchResult } from '../../../../../shared/simulation/model-check/explore.ts';
 import { modelCheckLock } from '../../../../../shared/simulation/model-check/locks.ts';
 import type { Timeline } from '../../../../../shared/simulation/model-check/replay.ts';
 import { reproduce } from '../../../../../shared/simulation/model-check/reproduce.ts';
-import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
 import { type Experiment, prepareExperiment } from './experiment.ts';
 
 export interface SearchRequest {

@@ -12,9 +12,9 @@ import {
   maxRunEdits,
   maxRunLength,
   maxRunNodes,
-} from '../../../../../shared/simulation/formats/limits.ts';
-import { compressForUrl, decompressFromUrl } from '../../../../../shared/simulation/formats/url-data.ts';
-import { savedRunFormat, versionError } from '../../../../../shared/simulation/formats/version.ts';
+} from '../../../../../shared/formats/limits.ts';
+import { compressForUrl, decompressFromUrl } from '../../../../../shared/formats/url-data.ts';
+import { savedRunFormat, versionError } from '../../../../../shared/formats/version.ts';
 import type { Experiment } from './experiment.ts';
 import { withoutParsedFile } from './file-scenario.ts';
 

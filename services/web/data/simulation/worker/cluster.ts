@@ -7,12 +7,7 @@ import type { CommandExecutor, ServerFrame, SetupView } from '../../../../../sha
 import { linkCommandNames, nodeCommandNames } from '../../../../../shared/runtime/faults/types.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
 import { choiceOf } from '../../../../../shared/runtime/node/setup.ts';
-import {
-  type CheckResult,
-  checkRun,
-  type Run,
-  type Scenario,
-} from '../../../../../shared/simulation/scenario/scenario.ts';
+import { type CheckResult, checkRun, type Run, type Scenario } from '../../../../../shared/scenarios/scenario.ts';
 import { createScenarioSimulator, labSheetEpoch } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 import type { Simulator } from '../../../../../shared/simulation/simulator/simulator.ts';
 import { EndlessRunError } from '../../../../../shared/simulation/simulator/work-limit.ts';

@@ -18,8 +18,8 @@ import {
   type NamedTimeline,
   recordTimeline,
 } from '../../../../../shared/monitor/commands/timeline-plans.ts';
+import type { GivenCommand } from '../../../../../shared/monitor/facts/records.ts';
 import type { FaultView, StateView } from '../../../../../shared/monitor/frames/live-frames.ts';
-import type { GivenCommand } from '../../../../../shared/monitor/frames/records.ts';
 import { groupAt, linksOf, toGivenCommand } from '../../../../../shared/monitor/journal/given-command.ts';
 import type { Monitor } from '../../../../../shared/monitor/monitor.ts';
 import { withExpiries } from '../../../../../shared/runtime/faults/intervals.ts';
@@ -27,13 +27,13 @@ import { isLinkFault, type LastingLinkFault } from '../../../../../shared/runtim
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
 import { noLeaderToSwitch } from '../../../../../shared/runtime/node/node.ts';
 import { entryRefusalOf } from '../../../../../shared/runtime/view.ts';
-import { parseClusterCommand } from '../../../../../shared/simulation/scenario/command-parser.ts';
+import { parseClusterCommand } from '../../../../../shared/scenarios/command-parser.ts';
 import {
   type Action,
   isClusterRequest,
   type Scenario,
   type TimelineEntry,
-} from '../../../../../shared/simulation/scenario/scenario.ts';
+} from '../../../../../shared/scenarios/scenario.ts';
 import { findNewestLeader } from '../../../../../shared/simulation/simulator/newest-leader.ts';
 import type { Process } from '../../../../../shared/simulation/simulator/process.ts';
 import { executeScenarioEntry } from '../../../../../shared/simulation/simulator/run-scenario.ts';

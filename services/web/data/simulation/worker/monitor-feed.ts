@@ -9,6 +9,8 @@ import type { Verdict } from '../../../../../shared/checkers/verdict.ts';
 import { notedState } from '../../../../../shared/core/node-state.ts';
 import { release } from '../../../../../shared/core/release.ts';
 import { type Duration, later, milliseconds, type TrueTime } from '../../../../../shared/core/time.ts';
+import { scenarioConfigOf } from '../../../../../shared/histories/file/run-record.ts';
+import { JournalReader } from '../../../../../shared/monitor/facts/reader.ts';
 import type {
   ConsoleEvent,
   HelloFrame,
@@ -16,15 +18,13 @@ import type {
   SetupView,
   UnnumberedFrame,
 } from '../../../../../shared/monitor/frames/live-frames.ts';
-import { JournalReader } from '../../../../../shared/monitor/journal/reader.ts';
 import { Monitor } from '../../../../../shared/monitor/monitor.ts';
-import type { NodeRecord } from '../../../../../shared/monitor/node-record.ts';
+import type { NodeRecord } from '../../../../../shared/monitor/nodes/node-record.ts';
 import { eventsForViewers, splitState } from '../../../../../shared/monitor/viewer-data.ts';
 import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../../../../shared/runtime/history.ts';
 import { switchable } from '../../../../../shared/runtime/node/switch-arguments.ts';
 import { structureOf } from '../../../../../shared/runtime/view.ts';
-import { scenarioConfigOf } from '../../../../../shared/simulation/formats/run-record.ts';
-import { checkedClusterOf, type RunStart, type Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { checkedClusterOf, type RunStart, type Scenario } from '../../../../../shared/scenarios/scenario.ts';
 import { WholeHistory } from './whole-history.ts';
 
 /** The longest time between two snapshots. */

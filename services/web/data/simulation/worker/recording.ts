@@ -3,6 +3,9 @@
 import { Copies } from '../../../../../shared/checkers/copies.ts';
 import { countedNameOf, fullNameOf } from '../../../../../shared/core/message-names.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../../../shared/core/time.ts';
+import type { HistoryFile } from '../../../../../shared/histories/file/history.ts';
+import { addSwitch, type Switch, switchesIn } from '../../../../../shared/histories/file/run-record.ts';
+import { checkReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../../shared/histories/replay/replay.ts';
 import type { ServerFrame, SetupView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { firstSetupOf } from '../../../../../shared/monitor/journal/run-journal.ts';
 import { listCommandNotes } from '../../../../../shared/monitor/journal/timeline-notes.ts';
@@ -16,10 +19,7 @@ import {
   zeroCount,
 } from '../../../../../shared/runtime/history.ts';
 import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
-import type { HistoryFile } from '../../../../../shared/simulation/formats/history.ts';
-import { addSwitch, type Switch, switchesIn } from '../../../../../shared/simulation/formats/run-record.ts';
-import { checkReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../../shared/simulation/replay/replay.ts';
-import type { CheckResult, Run } from '../../../../../shared/simulation/scenario/scenario.ts';
+import type { CheckResult, Run } from '../../../../../shared/scenarios/scenario.ts';
 import type { RunSource } from '../experiment/run-source.ts';
 import { MonitorFeed, needsSnapshot, nextTickTime } from './monitor-feed.ts';
 

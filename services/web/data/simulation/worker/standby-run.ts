@@ -4,7 +4,7 @@
  */
 
 import type { ServerFrame } from '../../../../../shared/monitor/frames/live-frames.ts';
-import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
+import type { Scenario } from '../../../../../shared/scenarios/scenario.ts';
 import { type Experiment, parseEdit, prepareExperiment } from '../experiment/experiment.ts';
 import { SimulatedCluster } from './cluster.ts';
 

@@ -5,7 +5,7 @@
 
 import { scenariosFor } from '../../../../../shared/monitor/commands/timeline-plans.ts';
 import type { ServerFrame } from '../../../../../shared/monitor/frames/live-frames.ts';
-import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
+import type { Scenario } from '../../../../../shared/scenarios/scenario.ts';
 import { type EditAnswers, refusal } from '../experiment/answers.ts';
 import { startsScenario } from '../experiment/edit-text.ts';
 import { type Experiment, type InvalidExperiment, prepareExperiment } from '../experiment/experiment.ts';

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runLab } from '../../../../../services/lab/program.ts';
-import { formatShivizLog } from '../../../../../shared/simulation/exports/shiviz.ts';
-import { readHistory } from '../../../../../shared/simulation/formats/history-reader.ts';
-import { scenarios } from '../../../../../shared/simulation/scenario/catalog/index.ts';
-import { namesOf } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { formatShivizLog } from '../../../../../shared/histories/exports/shiviz.ts';
+import { readHistory } from '../../../../../shared/histories/file/history-reader.ts';
+import { scenarios } from '../../../../../shared/scenarios/catalog/index.ts';
+import { namesOf } from '../../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 import { lockstep } from '../../../../helpers/run-command.ts';
 

@@ -1,9 +1,11 @@
 /** After an interrupt, the JSON of a long command has the key `partial`, and the exit code is 130. */
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { runLab } from '../../../../../services/lab/program.ts';
+import { registerMutants } from '../../../../../tools/mutants/command.ts';
 
 /** Calls the command's signal handler at its first pause, without a real signal. */
 async function interrupt(line: string) {
+  const register = line.startsWith('mutants') ? registerMutants : undefined;
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const on = process.on.bind(process);
   vi.spyOn(process, 'on').mockImplementation((event, handler) => {
@@ -14,7 +16,7 @@ async function interrupt(line: string) {
     vi.restoreAllMocks();
     process.exitCode = undefined;
   });
-  await runLab([...line.split(' '), '--json'], { out: expect.fail, err: expect.fail }, {});
+  await runLab([...line.split(' '), '--json'], { out: expect.fail, err: expect.fail }, {}, register);
   return { code: process.exitCode, json: JSON.parse(log.mock.calls.join()) };
 }
 

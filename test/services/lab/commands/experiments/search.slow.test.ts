@@ -10,8 +10,8 @@ import { search } from '../../../../../services/web/data/simulation/experiment/s
 import { SimulatedCluster } from '../../../../../services/web/data/simulation/worker/cluster.ts';
 import { isFailure } from '../../../../../shared/checkers/verdict.ts';
 import { choices } from '../../../../../shared/runtime/wire/wire.ts';
+import { checkRun } from '../../../../../shared/scenarios/scenario.ts';
 import { canModelCheck } from '../../../../../shared/simulation/model-check/locks.ts';
-import { checkRun } from '../../../../../shared/simulation/scenario/scenario.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();

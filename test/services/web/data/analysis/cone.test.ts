@@ -3,13 +3,8 @@ import { expect, it } from 'vitest';
 import { coneAround } from '../../../../../services/web/data/analysis/cone.ts';
 import type { Message } from '../../../../../services/web/data/history/messages.ts';
 import { seconds } from '../../../../../shared/core/time.ts';
+import { computeVectors, coneByVectors, coneOf, createHostNamer } from '../../../../../shared/histories/causality.ts';
 import type { ConsoleEvent } from '../../../../../shared/monitor/frames/live-frames.ts';
-import {
-  computeVectors,
-  coneByVectors,
-  coneOf,
-  createHostNamer,
-} from '../../../../../shared/simulation/simulator/causality.ts';
 import { randomCluster } from '../../../../../shared/simulation/simulator/random-cluster.ts';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 

@@ -1,7 +1,7 @@
 /** Tests the one-line status of the cluster, which reports the most severe problem first. */
 import { expect, it } from 'vitest';
 import { statusLineOf } from '../../../../../services/web/data/analysis/status-line.ts';
-import { verdictLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
+import { verdictLineOf } from '../../../../../services/web/data/analysis/summary-lines.ts';
 import type { MutexView, StateView } from '../../../../../shared/monitor/frames/live-frames.ts';
 import { nodeView, stateView } from '../../../../helpers/unit/frames.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { verdictLineOf } from '../../../../../services/web/data/analysis/summary-lines.ts';
 import { findRepair } from '../../../../../services/web/data/control/repair.ts';
-import { verdictLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
 import { realLimits } from '../../../../helpers/unit/clock-limits.ts';
 
 const far = { errorUs: 1_500e6, isRefusing: true };

@@ -1,10 +1,10 @@
 /** Random sequences of the page's commands, on its simulated cluster and on real processes. */
 import { expect, it, onTestFinished } from 'vitest';
 import { homeExperiment } from '../../../../../services/web/data/simulation/experiment/home.ts';
+import { shareOfDay } from '../../../../../tools/suites/long/date.ts';
 import { startLab } from '../../../../helpers/browser/lab.ts';
 import { moveNames, playSequence } from '../../../../helpers/commands/sequences.ts';
 import { openSimulated } from '../../../../helpers/commands/simulated-page.ts';
-import { shareOfDay } from '../../../../tools/long/date.ts';
 
 const length = 12;
 const timeout = 1_800_000;

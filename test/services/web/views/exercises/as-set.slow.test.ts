@@ -3,7 +3,7 @@
  * values are model-labelled.
  */
 import { describe, expect, it } from 'vitest';
-import { answerQuestion } from '../../../../../services/web/views/exercises/answer.ts';
+import { answerQuestion } from '../../../../../services/web/coursework/answers/answer.ts';
 import { formatCommand } from '../../../../../shared/teaching/exercises/index.ts';
 import { formatExerciseUrl, parseExerciseUrl } from '../../../../../shared/teaching/exercises/url.ts';
 import { argumentsOf } from '../../../../helpers/docs/chapters.ts';

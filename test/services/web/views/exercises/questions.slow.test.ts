@@ -1,6 +1,6 @@
 /** Questions as sheets set them, on the command line and from a URL of the web UI. */
 import { expect, it } from 'vitest';
-import { answerQuestion } from '../../../../../services/web/views/exercises/answer.ts';
+import { answerQuestion } from '../../../../../services/web/coursework/answers/answer.ts';
 import { examples, findNearestExample } from '../../../../../shared/teaching/exercises/examples.ts';
 import { formatExerciseUrl, parseExerciseUrl } from '../../../../../shared/teaching/exercises/url.ts';
 import { lockstep } from '../../../../helpers/run-command.ts';

@@ -1,6 +1,6 @@
 /** Under a list, the page says what it has read, unless that only repeats the list. */
 import { expect, it } from 'vitest';
-import { answerQuestion } from '../../../../../services/web/views/exercises/answer.ts';
+import { answerQuestion } from '../../../../../services/web/coursework/answers/answer.ts';
 import { examples } from '../../../../../shared/teaching/exercises/examples.ts';
 import { writeInput } from '../../../../../shared/teaching/exercises/report.ts';
 

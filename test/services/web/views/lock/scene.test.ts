@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { Store } from '../../../../../services/web/data/state/store.ts';
 import { presentScene } from '../../../../../services/web/views/lock/scene.ts';
 import { sourceOf } from '../../../../../services/web/views/lock/source.ts';
-import { messageRowOutcomes } from '../../../../../shared/monitor/frames/message-outcomes.ts';
+import { messageRowOutcomes } from '../../../../../shared/monitor/facts/message-outcomes.ts';
 import { entriesBetween, never } from '../../../../../shared/monitor/journal/lock-record.ts';
 import { entryTeller, knowsMessagesOf } from '../../../../../shared/monitor/steps/lock/entry.ts';
 import { event, hello } from '../../../../helpers/unit/frames.ts';

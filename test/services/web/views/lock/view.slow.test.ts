@@ -1,5 +1,7 @@
 /** What the Lock view chooses and says in simulated runs. */
 import { expect, it } from 'vitest';
+import { describeFaults, partStatusOf } from '../../../../../services/web/components/part-view/part-status.ts';
+import { lockLineOf } from '../../../../../services/web/data/analysis/summary-lines.ts';
 import { presentScene, recentScene } from '../../../../../services/web/views/lock/scene.ts';
 import {
   describeEarlierOverlap,
@@ -7,13 +9,11 @@ import {
   lockProblemOf,
 } from '../../../../../services/web/views/lock/sentences.ts';
 import { entriesUpTo, sourceOf } from '../../../../../services/web/views/lock/source.ts';
-import { lockLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
-import { describeFaults, partStatusOf } from '../../../../../services/web/views/part-view/part-status.ts';
+import { layOutInOrder } from '../../../../../shared/diagrams/in-order.ts';
 import { describeLockStep } from '../../../../../shared/monitor/sentences/lock.ts';
 import { explainWaits } from '../../../../../shared/monitor/sentences/waits.ts';
 import { ownMessagesOf } from '../../../../../shared/monitor/steps/lock/entry.ts';
 import { switchable } from '../../../../../shared/runtime/node/switch-arguments.ts';
-import { layOutInOrder } from '../../../../../shared/simulation/diagram/in-order.ts';
 import { tellEntry } from '../../../../helpers/browser/lock-entries.ts';
 import { storeAfter } from '../../../../helpers/browser/simulated-store.ts';
 import { plain } from '../../../../helpers/sim/stories.ts';

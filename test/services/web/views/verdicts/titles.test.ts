@@ -1,11 +1,11 @@
 /** The title of the Verdicts view says first whether anything is wrong now. */
 import { expect, it } from 'vitest';
 import { formatStatus, plain } from '../../../../../services/lab/terminal/table.ts';
+import { partStatusOf } from '../../../../../services/web/components/part-view/part-status.ts';
 import { statusLineOf } from '../../../../../services/web/data/analysis/status-line.ts';
+import { verdictLineOf, violationLineOf } from '../../../../../services/web/data/analysis/summary-lines.ts';
 import { invariantDescriptions } from '../../../../../services/web/text/invariants.ts';
 import { violationTitles } from '../../../../../services/web/text/violation-titles.ts';
-import { verdictLineOf, violationLineOf } from '../../../../../services/web/views/overview/summary-lines.ts';
-import { partStatusOf } from '../../../../../services/web/views/part-view/part-status.ts';
 import { withoutOutdated } from '../../../../../shared/monitor/sentences/alerts.ts';
 import { nodeView, stateView } from '../../../../helpers/unit/frames.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { textWidth } from '../../../../../shared/diagrams/labels.ts';
 import { drawChart } from '../../../../../shared/monitor/steps/clocks/draw-chart.ts';
-import { textWidth } from '../../../../../shared/simulation/diagram/labels.ts';
 
 it.each([[[0.1, 0.14, 0.18]], [[0.86, 0.9, 0.94]], [[0.3, 0.35, 0.7, 0.72]]])(
   'names the marks at %j, and draws no line through a name',

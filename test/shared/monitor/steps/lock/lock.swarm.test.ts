@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import { entriesUpTo, sourceOf } from '../../../../../services/web/views/lock/source.ts';
 import { lockNames } from '../../../../../shared/algorithms/locks/index.ts';
+import { namesWidthOf } from '../../../../../shared/diagrams/draw.ts';
+import { layOutInGroups } from '../../../../../shared/diagrams/in-groups.ts';
 import { cutEntry, entryTeller } from '../../../../../shared/monitor/steps/lock/entry.ts';
 import { lockTellers } from '../../../../../shared/monitor/steps/lock/tellers.ts';
-import { namesWidthOf } from '../../../../../shared/simulation/diagram/draw.ts';
-import { layOutInGroups } from '../../../../../shared/simulation/diagram/in-groups.ts';
 import { storeAfter } from '../../../../helpers/browser/simulated-store.ts';
 import { clusterOf, journalRun, randomJournalRun } from '../../../../helpers/swarm/journal-run.ts';
 import { createLockOracle, expectTrueLockEpisodes } from '../../../../helpers/swarm/lock-oracle.ts';

@@ -1,6 +1,6 @@
 /** A switch reaches every member, and loses no request for the lock. */
 import { expect, it } from 'vitest';
-import { checkRun } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { checkRun } from '../../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../../../helpers/sim/scenario-of.ts';
 

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { defaults as berkeley } from '../../../../../shared/algorithms/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../../../../shared/algorithms/elections/config.ts';
-import { ElectionChecker } from '../../../../../shared/checkers/election.ts';
+import { ElectionChecker } from '../../../../../shared/checkers/election/election.ts';
 import { type NodeId, nodeId } from '../../../../../shared/core/protocol.ts';
 import { later, none, ppm, seconds, type TrueTime } from '../../../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../../../shared/checkers/verdict.ts';
 import { seconds } from '../../../../../shared/core/time.ts';
 import { choices } from '../../../../../shared/runtime/node/switch-arguments.ts';
-import { type Run, verdictsOf } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { type Run, verdictsOf } from '../../../../../shared/scenarios/scenario.ts';
 import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../../../helpers/sim/scenario-of.ts';
 import { observeRecovery } from '../../../../helpers/swarm/recovery-oracle.ts';

@@ -5,7 +5,7 @@ import { defaults as berkeley } from '../../../../../shared/algorithms/clocks/be
 import { defaults as cristian } from '../../../../../shared/algorithms/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../../../../shared/algorithms/elections/config.ts';
 import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
-import { ClockChecker } from '../../../../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../../../../shared/checkers/clock/clock.ts';
 import { isFailure } from '../../../../../shared/checkers/verdict.ts';
 import { nodeId } from '../../../../../shared/core/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';

@@ -8,7 +8,7 @@ import { SimulatedCluster } from '../../../../../../services/web/data/simulation
 import { Recording } from '../../../../../../services/web/data/simulation/worker/recording.ts';
 import { StandbyRun, standbyLagUs } from '../../../../../../services/web/data/simulation/worker/standby-run.ts';
 import type { HistoryEvent } from '../../../../../../shared/runtime/history.ts';
-import { scenarios } from '../../../../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios } from '../../../../../../shared/scenarios/catalog/index.ts';
 import { digestOf } from '../../../../../../shared/simulation/simulator/digest.ts';
 import { parseHistory } from '../../../../../helpers/released-history.ts';
 

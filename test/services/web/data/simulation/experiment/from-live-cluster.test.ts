@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { prepareExperiment } from '../../../../../../services/web/data/simulation/experiment/experiment.ts';
 import { experimentFromLiveCluster } from '../../../../../../services/web/data/simulation/experiment/from-live-cluster.ts';
-import { scenarios } from '../../../../../../shared/simulation/scenario/catalog/index.ts';
+import { scenarios } from '../../../../../../shared/scenarios/catalog/index.ts';
 import { hello, stateView } from '../../../../../helpers/unit/frames.ts';
 
 it('turns a live cluster into an experiment that can be simulated', () => {

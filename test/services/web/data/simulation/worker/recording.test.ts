@@ -1,8 +1,8 @@
 /** Tests a history that is opened in the Scenarios view and saved again. */
 import { expect, it } from 'vitest';
-import { writeHistorySpan } from '../../../../../../shared/simulation/formats/history.ts';
-import { scenarioConfigOf } from '../../../../../../shared/simulation/formats/run-record.ts';
-import { scenarios } from '../../../../../../shared/simulation/scenario/catalog/index.ts';
+import { writeHistorySpan } from '../../../../../../shared/histories/file/history.ts';
+import { scenarioConfigOf } from '../../../../../../shared/histories/file/run-record.ts';
+import { scenarios } from '../../../../../../shared/scenarios/catalog/index.ts';
 import { runScenario } from '../../../../../../shared/simulation/simulator/run-scenario.ts';
 import { parseHistory, playInWebUi } from '../../../../../helpers/released-history.ts';
 

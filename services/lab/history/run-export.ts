@@ -1,0 +1,88 @@
+/** Writes the report or the offsets of a run, from a history file, a stored run or the console's journal. */
+
+import { readFileSync, statSync } from 'node:fs';
+import { pluralise } from '../../../shared/core/text/plural.ts';
+import { replayOf } from '../../../shared/histories/replay/replay.ts';
+import type { ClusterJournal } from '../../../shared/monitor/frames/stored-runs.ts';
+import { firstSetupOf, RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
+import { describeMissing } from '../../../shared/monitor/sentences/gaps.ts';
+import { isCommandNote } from '../../../shared/runtime/history.ts';
+import { endOf } from '../../../shared/scenarios/scenario.ts';
+import { writeRecord } from '../../../shared/teaching/exercises/record.ts';
+import { writeOffsets } from '../../../shared/teaching/report/offsets.ts';
+import { writeRunReport } from '../../../shared/teaching/report/report.ts';
+import { captureRun, type ReportedRun } from '../../../shared/teaching/report/run.ts';
+import { Failure, usageFailure } from '../../common/cli/failure.ts';
+import { isLaterVersion, maxFileBytes, parseRunFile, toClusterJournal, versionOf } from '../../console/runs/format.ts';
+import { type ConsoleEndpoint, fetchState } from '../client/console-client.ts';
+import { fetchEarlierRuns, fetchJournal } from '../client/journal-client.ts';
+import { type ClusterFlags, openCluster } from '../client/open.ts';
+import { loadHistory } from './history-file.ts';
+
+export interface RunFlags extends ClusterFlags {
+  /** 1 is the run before the present one. */
+  readonly previous?: number | undefined;
+}
+
+const reportedRunOf = ({ journal, ...cluster }: ClusterJournal): ReportedRun => captureRun(journal, cluster);
+
+async function findEarlierRun(endpoint: ConsoleEndpoint, previous: number): Promise<string> {
+  const runs = await fetchEarlierRuns(endpoint);
+  const run = runs[previous - 1];
+  if (run !== undefined) return run.id;
+  throw new Failure(
+    `the console has ${runs.length === 0 ? 'no earlier run' : `only ${pluralise(runs.length, 'earlier run')}`}`,
+  );
+}
+
+async function fetchRun({ previous, ...flags }: RunFlags): Promise<ReportedRun> {
+  const { console: endpoint } = await openCluster(flags);
+  // This refuses a console of another release.
+  await fetchState(endpoint);
+  const run = await fetchJournal(
+    endpoint,
+    previous === undefined ? undefined : await findEarlierRun(endpoint, previous),
+  );
+  if (previous === undefined && run.journal.curve.samples.length === 0)
+    throw new Failure('the console has not received any event yet. Try again in a moment.');
+  return reportedRunOf(run);
+}
+
+/** Returns `undefined` if the file is not one of the console's stored runs. */
+function readStoredRun(path: string): ReportedRun | undefined {
+  let text = '';
+  try {
+    const stats = statSync(path);
+    if (stats.isFile() && stats.size <= maxFileBytes) text = readFileSync(path, 'utf8');
+  } catch {
+    // The reader of histories says why.
+  }
+  const version = versionOf(text);
+  if (version === undefined) return undefined;
+  if (isLaterVersion(version))
+    throw usageFailure(`${path} is from a later version of Lockstep. Open it with that version.`);
+  const file = parseRunFile(text);
+  if (file === undefined) throw usageFailure(`${path} is a stored run, but it is too damaged to be read`);
+  return reportedRunOf(toClusterJournal(file));
+}
+
+function readHistoryRun(path: string): ReportedRun {
+  const { file } = loadHistory(path);
+  const { run } = replayOf(file);
+  const commands = file.events.filter(({ kind }) => isCommandNote(kind));
+  const writer = new RunJournal(run);
+  for (const event of [...commands, ...run.history].sort((a, b) => a.trueUs - b.trueUs)) writer.observe(event);
+  const { scenario } = run;
+  const cluster = { nodes: scenario.nodes, setup: firstSetupOf(scenario), hasFixedLeader: !scenario.election };
+  return captureRun(writer.finish(endOf(run)), { ...cluster, missing: describeMissing(file) });
+}
+
+/** Without a `path`, the run is that of the running cluster. */
+export async function exportRun(
+  format: 'report' | 'offsets',
+  path: string | undefined,
+  flags: RunFlags,
+): Promise<string> {
+  const run = path === undefined ? await fetchRun(flags) : (readStoredRun(path) ?? readHistoryRun(path));
+  return format === 'report' ? writeRecord([writeRunReport(run)]) : writeOffsets(run);
+}

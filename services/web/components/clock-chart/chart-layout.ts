@@ -1,0 +1,221 @@
+/** Lays out the chart of the last minute. Lengths are in pixels, and times in microseconds. */
+
+import { median } from '../../../../shared/core/maths.ts';
+import type { Point } from '../../../../shared/diagrams/labels.ts';
+import { niceStep } from '../../../../shared/diagrams/scale.ts';
+import type { Change } from '../../../../shared/monitor/facts/episodes.ts';
+import { formatterFor } from '../../../../shared/monitor/sentences/arithmetic.ts';
+import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
+import { formatOffset } from '../../../../shared/monitor/sentences/format.ts';
+import { rowHeight, spreadOut, widthOf } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
+import type { Cast } from '../../../../shared/monitor/steps/story.ts';
+import type { ClockLimits } from '../../../../shared/runtime/clock-limits.ts';
+import {
+  type Curve,
+  type CurvePoint,
+  type LastMinute,
+  offsetRangeOf,
+  type Range,
+} from '../../data/analysis/last-minute.ts';
+import type { Size } from '../widgets/use-size.ts';
+import { labelChange } from './mark-labels.ts';
+
+/** A mark whose label finds no place in this many rows keeps its tooltip. */
+const maxMarkRows = 4;
+/** Two labels of lines that leave the plot need this distance. */
+const beyondWidth = 240;
+/** A line passes this close to each of its samples. */
+const tolerance = 0.2;
+
+export interface Label extends Point {
+  readonly text: string;
+}
+
+export interface ClockLine {
+  readonly id: number;
+  readonly name: string;
+  readonly hue: number;
+  readonly isDevice: boolean;
+  /** The corners of each piece. They can be above or below the plot. */
+  readonly pieces: readonly (readonly Point[])[];
+  /** The height of the line's end, and of the name beside it. If not all names fit, some lines have none. */
+  readonly endY: number;
+  readonly nameY: number | undefined;
+}
+
+export interface Mark {
+  readonly id: number;
+  readonly x: number;
+  readonly tooltip: string;
+  readonly label: Label | undefined;
+}
+
+export interface ChartLayout {
+  readonly plot: { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };
+  readonly xOf: (atUs: number) => number;
+  readonly offsetTicks: readonly Label[];
+  readonly timeTicks: readonly Label[];
+  readonly lines: readonly ClockLine[];
+  readonly marks: readonly Mark[];
+  /** The farthest offsets of the lines that leave the plot. */
+  readonly beyond: readonly Label[];
+}
+
+/** Leaves out the points that lie on a straight line with their neighbours, which are most. */
+function cornersOf(points: readonly Point[]): readonly Point[] {
+  const corners = points.slice(0, 1);
+  // The slopes of the lines from the last corner that pass all points since.
+  let least = Number.NEGATIVE_INFINITY;
+  let most = Number.POSITIVE_INFINITY;
+  const slopeTo = ({ x, y }: Point, shift = 0): number => {
+    const corner = corners.at(-1) as Point;
+    return (y + shift - corner.y) / (x - corner.x);
+  };
+  for (const [i, point] of points.entries()) {
+    if (i === 0) continue;
+    least = Math.max(least, slopeTo(point, -tolerance));
+    most = Math.min(most, slopeTo(point, tolerance));
+    const next = points[i + 1];
+    if (next !== undefined && least <= slopeTo(next) && slopeTo(next) <= most) continue;
+    corners.push(point);
+    least = Number.NEGATIVE_INFINITY;
+    most = Number.POSITIVE_INFINITY;
+  }
+  return corners;
+}
+
+/** The ends are rounded, so that the axis seldom changes. Its ticks differ also if all are seconds from zero. */
+function offsetAxisOf(range: Range, height: number): Range & { ticks: readonly { us: number; text: string }[] } {
+  const stepUs = niceStep((range.highUs - range.lowUs) / (height < 300 ? 5 : 8));
+  const unitUs = stepUs / 2;
+  const lowUs = unitUs * Math.floor(range.lowUs / unitUs);
+  const highUs = unitUs * Math.ceil(range.highUs / unitUs);
+  const { signed } = formatterFor(stepUs, Math.max(-lowUs, highUs) < 1e6 ? 'ms' : 's');
+  const first = Math.ceil(lowUs / stepUs);
+  const ticksUs = Array.from({ length: Math.floor(highUs / stepUs) - first + 1 }, (_, i) => (first + i) * stepUs);
+  return { lowUs, highUs, ticks: ticksUs.map((us) => ({ us, text: us === 0 ? '0' : signed(us) })) };
+}
+
+interface Flag {
+  readonly markX: number;
+  readonly x: number;
+  /** Counts upwards. It is -1 if the label has no place. */
+  readonly row: number;
+}
+
+/**
+ * A label stands to the right of its mark, like a flag. The newest gets the lowest row, and an older one that would
+ * touch it stands above it. A mark passes behind a label only if the rows are used up.
+ */
+function stackLabels(labels: readonly Omit<Label, 'y'>[], width: number): readonly Flag[] {
+  const flags: Flag[] = [];
+  const rows = Array.from({ length: maxMarkRows }, (_, row) => row);
+  for (const { x: markX, text } of labels.toReversed()) {
+    const x = Math.max(0, Math.min(markX + 4, width - widthOf([text])));
+    const endX = x + widthOf([text]) + 4;
+    const free = rows.filter((row) => flags.every((flag) => flag.row !== row || endX <= flag.x));
+    const uncrossed = free.find((row) => flags.every((flag) => flag.row < row || endX <= flag.markX));
+    flags.push({ markX, x, row: uncrossed ?? free[0] ?? -1 });
+  }
+  return flags.reverse();
+}
+
+/** `changes` are the journal's, oldest first. */
+export function layOutChart(
+  minute: LastMinute,
+  limits: ClockLimits,
+  changes: readonly Change[],
+  { nodes, nameOf }: Cast,
+  { width, height }: Size,
+): ChartLayout {
+  const { fromUs, toUs } = minute;
+  const { lowUs, highUs, ticks } = offsetAxisOf(offsetRangeOf(minute, limits), height);
+  const clocks = nodes.flatMap((node) =>
+    minute.curves.filter(({ id }) => id === node.id).map((c) => ({ ...node, ...c })),
+  );
+  const left = rowHeight + widthOf(['+000 ms', ...ticks.map(({ text }) => text)]);
+  const right = width - widthOf(clocks.map(({ name }) => name)) - 15;
+  const xOf = (atUs: number): number => left + ((right - left) * (atUs - fromUs)) / (toUs - fromUs);
+
+  const marked = changes
+    .filter((change) => change.fromUs >= fromUs && change.fromUs <= toUs)
+    .flatMap((change) => {
+      const text = labelChange(change, nameOf);
+      return text === undefined ? [] : { change, text, x: xOf(change.fromUs) };
+    });
+  const places = stackLabels(marked, width);
+  const rows = Math.max(1, ...places.map(({ row }) => row + 1));
+  const top = rows * rowHeight + 6;
+  const bottom = height - rowHeight - 12;
+  const yOf = (us: number): number => bottom - ((bottom - top) * (us - lowUs)) / (highUs - lowUs);
+  const marks = marked.map(({ change, text, x }, i): Mark => {
+    const place = places[i] as Flag;
+    const label = place.row >= 0 ? { text, x: place.x, y: (rows - place.row - 0.5) * rowHeight } : undefined;
+    return { id: change.id, x, tooltip: describeChangeInFull(change, nameOf), label };
+  });
+
+  /** `sign` is 1 for the upper edge, and -1 for the lower. Clocks that come back close together share a label. */
+  function labelBeyond(sign: number, edgeUs: number, y: number): readonly Label[] {
+    const outside = clocks
+      .flatMap(({ name, pieces }) =>
+        pieces.flatMap((piece) => {
+          const points = piece.filter(({ us }) => sign * (us - edgeUs) > 0);
+          const last = points.at(-1);
+          return last ? { name, x: xOf(last.atUs), reachUs: Math.max(...points.map(({ us }) => sign * us)) } : [];
+        }),
+      )
+      .sort((a, b) => a.x - b.x);
+    const groups: (typeof outside)[] = [];
+    for (const one of outside) {
+      if (one.x - (groups.at(-1)?.at(-1)?.x ?? Number.NEGATIVE_INFINITY) > beyondWidth) groups.push([]);
+      groups.at(-1)?.push(one);
+    }
+    return groups.map((group) => {
+      const names = [...new Set(group.map(({ name }) => name))];
+      const offset = formatOffset(sign * Math.max(...group.map(({ reachUs }) => reachUs)));
+      const text = `${sign > 0 ? '↑' : '↓'} ${names.length > 1 ? `${names.length} clocks, up to` : names.join()} ${offset}`;
+      return { text, x: Math.min(Math.max(...group.map(({ x }) => x)) + 4, right - widthOf([text])), y };
+    });
+  }
+  const beyond = [...labelBeyond(1, highUs, top + rowHeight / 2), ...labelBeyond(-1, lowUs, bottom - rowHeight / 2)];
+
+  const stride = Math.ceil((clocks.length * rowHeight) / (bottom - top + rowHeight));
+  /** The lines cross in every round. So that the names keep their order, it is that of the last period's median. */
+  function rankOf({ pieces }: Curve): number {
+    const piece = pieces.at(-1) ?? [];
+    const last = piece.at(-1) as CurvePoint;
+    const usualUs = median(piece.filter(({ atUs }) => atUs > last.atUs - limits.periodUs).map(({ us }) => us));
+    return Math.max(last.us - limits.driftUs / 2, Math.min(last.us + limits.driftUs / 2, usualUs));
+  }
+  const endOf = ({ pieces }: Curve): number => Math.max(top, Math.min(bottom, yOf(Number(pieces.at(-1)?.at(-1)?.us))));
+  const named = clocks
+    .map((clock) => ({ id: clock.id, y: endOf(clock), rank: rankOf(clock) }))
+    .sort((a, b) => b.rank - a.rank)
+    .filter((_, i) => i % stride === 0);
+  const nameYs = spreadOut(
+    named.map(({ y }) => y).sort((a, b) => a - b),
+    top,
+    bottom,
+  );
+  const lines = clocks.map((clock): ClockLine => {
+    const { id, name, hue, role, pieces } = clock;
+    return {
+      id,
+      name,
+      hue,
+      isDevice: role === 'device',
+      pieces: pieces.map((piece) => cornersOf(piece.map(({ atUs, us }) => ({ x: xOf(atUs), y: yOf(us) })))),
+      endY: endOf(clock),
+      nameY: nameYs[named.findIndex((one) => one.id === id)],
+    };
+  });
+
+  const tickUs = [5e6, 10e6, 20e6].find((us) => xOf(fromUs + us) - left >= 90) ?? 30e6;
+  const timeTicks = Array.from({ length: Math.floor((toUs - fromUs) / tickUs) + 1 }, (_, i) => ({
+    text: i === 0 ? 'now' : `${(i * tickUs) / 1e6}\u00a0s ago`,
+    x: xOf(toUs - i * tickUs),
+    y: height - rowHeight / 2 - 2,
+  }));
+  const offsetTicks = ticks.map(({ us, text }) => ({ text, x: left - 6, y: yOf(us) }));
+  return { plot: { left, right, top, bottom }, xOf, offsetTicks, timeTicks, lines, marks, beyond };
+}

@@ -1,0 +1,175 @@
+/**
+ * Writes the tasks of a record. The exercises' worker gives each worked answer, and the checker runs each program. A
+ * function that takes a `signal` throws once that is aborted. It also throws if a worker cannot be loaded, because the
+ * record would then lack results for which the student is not to blame.
+ */
+import { effect } from '@preact/signals';
+import { release } from '../../../../shared/core/release.ts';
+import type { Assignment } from '../../../../shared/teaching/assignments/types.ts';
+import { type Flag, fieldOf } from '../../../../shared/teaching/exercises/fields.ts';
+import type { ExerciseName } from '../../../../shared/teaching/exercises/index.ts';
+import {
+  describeCheck,
+  type Missing,
+  toProgramEntry,
+  toSharedProgram,
+  writeCheck,
+  writeSources,
+} from '../../../../shared/teaching/exercises/program/report.ts';
+import { type Entry, tag, writeGiven } from '../../../../shared/teaching/exercises/record.ts';
+import { toWorkedEntry } from '../../../../shared/teaching/exercises/report.ts';
+import { storage } from '../../data/storage/storage.ts';
+import type { Answered, Question, Reply } from '../answers/answer.ts';
+import { formatTitle, solver } from '../answers/catalogue.ts';
+import type { Opened } from '../assignment/opened.ts';
+import { type CheckReport, formatStart, type Program } from '../program-runner/messages.ts';
+import { argumentOf } from '../programs/archive.ts';
+import type { Check, Status } from '../programs/checker.ts';
+import { checker, checkProgram } from '../programs/session.ts';
+
+export interface NumberedQuestion extends Question {
+  /** The number on the lab sheet, as in `Task 1`. */
+  readonly number?: string | undefined;
+}
+
+export interface Work {
+  readonly opened: Opened;
+  readonly program: Program;
+}
+
+async function answer({ exercise, input }: Question, signal: AbortSignal): Promise<Reply> {
+  signal.throwIfAborted();
+  const question = { exercise, input };
+  const known = solver.replyTo(question);
+  if (known !== undefined && known.is !== 'failed') return known;
+  solver.ask(question);
+  let stopWaiting = (): void => undefined;
+  return new Promise<Reply>((resolve, reject) => {
+    stopWaiting = effect(() => {
+      const reply = solver.replyTo(question);
+      if (reply !== undefined && reply !== known) resolve(reply);
+    });
+    signal.addEventListener('abort', () => reject(signal.reason));
+  }).finally(stopWaiting);
+}
+
+async function runChecker(start: () => Promise<Check>, signal: AbortSignal): Promise<Check> {
+  signal.throwIfAborted();
+  signal.addEventListener('abort', checker.stop);
+  const check = await start();
+  signal.removeEventListener('abort', checker.stop);
+  signal.throwIfAborted();
+  const { status } = check;
+  if (status.is === 'error' && status.cause !== undefined) throw new Error(status.message, { cause: status.cause });
+  return check;
+}
+
+/** Without an error of the browser, only a program that gives no answer keeps the worker from finishing. */
+const explainEnd = (subject: string, status: Status): Missing => ({
+  reason:
+    status.is === 'error'
+      ? `${subject} could not be made. ${status.message}`
+      : `${subject} was stopped, because the program gave no answer. Look for an endless loop.`,
+});
+
+/** Two tasks share each program, and a check takes seconds. */
+let lastChecks = new WeakMap<
+  Assignment,
+  { readonly program: Program; readonly result: CheckReport | Missing; readonly signal: AbortSignal }
+>();
+storage.removals.subscribe(() => (lastChecks = new WeakMap()));
+
+async function checkEveryStage({ opened, program }: Work, signal: AbortSignal): Promise<CheckReport | Missing> {
+  const last = lastChecks.get(opened.assignment);
+  const isKnown = last?.program.language === program.language && last.program.main.text === program.main.text;
+  // A busy machine can stop a correct program, so a check without a report is repeated in the next record.
+  if (isKnown && (!('reason' in last.result) || last.signal === signal)) return last.result;
+  const { report, status } = await runChecker(() => checkProgram(opened, program, argumentOf(opened)), signal);
+  const result = report ?? explainEnd('The check', status);
+  lastChecks.set(opened.assignment, { program, result, signal });
+  return result;
+}
+
+function toUnansweredEntry(
+  { exercise, input, number }: NumberedQuestion,
+  reply: Exclude<Reply, Answered>,
+  programSections: readonly string[],
+): Entry {
+  const labelOf = (flag: string): string => fieldOf(exercise, flag as Flag).label;
+  const [outcome, ...details] =
+    reply.is === 'refused'
+      ? [
+          `There is a mistake in “${labelOf(reply.flag)}”, so this task has no answer.`,
+          `${labelOf(reply.flag)}: ${reply.reason}`,
+        ]
+      : [reply.reason];
+  const sections = [
+    '<h2>Input</h2>',
+    writeGiven(Object.entries(input).map(([flag, text]) => [labelOf(flag), text])),
+    ...[outcome, ...details].map((sentence) => tag('p', sentence)),
+    ...programSections,
+  ];
+  return { title: formatTitle(exercise, number), outcome, sections, source: undefined };
+}
+
+/** `work` is a program for the question's exercise. `isBrief` is for a record with many tasks. */
+export async function writeQuestionEntry(
+  question: NumberedQuestion,
+  work: Work | undefined,
+  signal: AbortSignal,
+  isBrief = false,
+): Promise<Entry> {
+  const reply = await answer(question, signal);
+  if (reply.is === 'failed' && reply.cause !== undefined) throw new Error(reply.reason, { cause: reply.cause });
+  const title = formatTitle(question.exercise, question.number);
+  if (work === undefined)
+    return reply.is === 'answered'
+      ? toWorkedEntry(title, reply.worked, { command: reply.command, runtime: reply.runtime, release })
+      : toUnansweredEntry(question, reply, []);
+  const { opened, program } = work;
+  const sources = [program.main];
+  const check = await checkEveryStage(work, signal);
+  if (reply.is !== 'answered') {
+    const shared = toSharedProgram({ sources, check });
+    return isBrief
+      ? { ...toUnansweredEntry(question, reply, []), program: shared }
+      : toUnansweredEntry(question, reply, shared.sections);
+  }
+  const asked = { exercise: question.exercise as ExerciseName, input: question.input };
+  const played = await runChecker(
+    () => checker.start({ assignment: opened.assignment, program, question: asked }),
+    signal,
+  );
+  const run = played.run ?? explainEnd('The run', played.status);
+  const command = 'reason' in run ? reply.command : `${reply.command} ${formatStart(program)}`;
+  return toProgramEntry(
+    title,
+    reply.worked,
+    { sources, run, check },
+    { command, runtime: reply.runtime, release },
+    isBrief,
+  );
+}
+
+/** For a program that belongs to no task of the lab sheet. If it has an exercise, it runs on the example numbers. */
+export async function writeAssignmentEntry(work: Work, signal: AbortSignal): Promise<Entry> {
+  const check = await checkEveryStage(work, signal);
+  const { shows, command } = 'reason' in check ? { shows: { sections: [] }, command: undefined } : check;
+  if ('exercise' in shows) return writeQuestionEntry({ exercise: shows.exercise, input: {} }, work, signal);
+  const { name, description } = work.opened.assignment;
+  const outcome = describeCheck(check);
+  return {
+    title: `The assignment ${name}`,
+    outcome,
+    sections: [
+      '<h2>Input</h2>',
+      writeGiven([['Task', description]]),
+      '<h2>Result</h2>',
+      tag('p', outcome),
+      ...writeSources([work.program.main]),
+      ...shows.sections,
+      writeCheck(check),
+    ],
+    source: command === undefined ? undefined : { command, runtime: 'in the simulator', release },
+  };
+}
