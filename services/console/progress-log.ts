@@ -97,7 +97,8 @@ export function progressLogger(
       sync: 'on',
       ...one.setup,
     });
-    const [is, was] = [valuesOf({ setup, clockLimits }), valuesOf(before)];
+    const is = valuesOf({ setup, clockLimits });
+    const was = valuesOf(before);
     for (const part of switchedParts.filter((each) => is[each] !== was[each]))
       log.info(`${partNames[part]} is now ${formatChoice(is[part])} (it was ${formatChoice(was[part])})`);
   }

@@ -72,7 +72,10 @@ export class Calm {
   #nextLookAt = 0;
 
   constructor(cluster: Cluster, faults: Faults, broken: BrokenAssumptions, needs: CalmNeeds) {
-    [this.#cluster, this.#faults, this.#broken, this.#needs] = [cluster, faults, broken, needs];
+    this.#cluster = cluster;
+    this.#faults = faults;
+    this.#broken = broken;
+    this.#needs = needs;
   }
 
   /** These handlers must receive each event after the checkers and before the cluster. */

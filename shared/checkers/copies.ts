@@ -35,7 +35,10 @@ export class Copies {
     const startedUs = this.#startedAt.get(from) ?? Number.NEGATIVE_INFINITY;
     if (earlierUs !== undefined && earlierUs < startedUs === sentUs < startedUs) return true;
     if (arrivals.newer.size === 0) this.#byLink.set(link, arrivals);
-    if (arrivals.newer.size === duplicateWindow) [arrivals.older, arrivals.newer] = [arrivals.newer, new Map()];
+    if (arrivals.newer.size === duplicateWindow) {
+      arrivals.older = arrivals.newer;
+      arrivals.newer = new Map();
+    }
     arrivals.newer.set(sentLamport, sentUs);
     return false;
   }

@@ -108,7 +108,10 @@ export class Faults {
 
   constructor(cluster: Cluster, plan: FaultPlan = noPlan, detector: DetectorConfig = detectorDefaults) {
     const { delay, loss, links = [], timeline = [], isComplete = false } = plan;
-    [this.#cluster, this.#plan, this.#detector, this.isComplete] = [cluster, plan, detector, isComplete];
+    this.#cluster = cluster;
+    this.#plan = plan;
+    this.#detector = detector;
+    this.isComplete = isComplete;
     const configured: readonly LinkRule[] = [
       { does: 'lose', probability: loss },
       ...(delay === null ? [] : [{ does: 'delay', delay } as const]),

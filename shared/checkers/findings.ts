@@ -107,7 +107,10 @@ export class Findings {
   /** Records a violation that happens now, and returns its verdict so far. */
   record(violation: Violation): VerdictKind {
     const before = this.#lastAt;
-    if (violation.at > this.#lastAt) [this.#previousAt, this.#lastAt] = [this.#lastAt, violation.at];
+    if (violation.at > this.#lastAt) {
+      this.#previousAt = this.#lastAt;
+      this.#lastAt = violation.at;
+    }
     if (this.#count === 0) this.#premises.brokenAssumptions.listen((broken) => this.#reconsider(broken));
     this.#count += 1;
     const finding = this.#judge(violation);

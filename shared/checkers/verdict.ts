@@ -91,7 +91,9 @@ export interface Verdict extends VerdictFacts {
 }
 
 export function dataOf(text: Text): SentenceData {
-  const [nodes, amountsUs] = typeof text === 'string' ? [[], []] : [nodesOf(text), amountsOf(text)];
+  if (typeof text === 'string') return { nodes: undefined, amountsUs: undefined };
+  const nodes = nodesOf(text);
+  const amountsUs = amountsOf(text);
   return { nodes: nodes.length > 0 ? nodes : undefined, amountsUs: amountsUs.length > 0 ? amountsUs : undefined };
 }
 

@@ -51,10 +51,14 @@ export function drawFigure(layout: Layout, style: FigureStyle): string {
     ]),
   ];
   // The first entry starts a new row.
-  let [x, y] = [width, height - 2 + (ticks.length === 0 ? 0 : rowHeight)];
+  let x = width;
+  let y = height - 2 + (ticks.length === 0 ? 0 : rowHeight);
   const entries = legend.map(({ text, sample }) => {
     const indent = sample === undefined ? 0 : sampleWidth + 7;
-    if (x + indent + textWidth(text, fontSize) > width) [x, y] = [0, y + rowHeight];
+    if (x + indent + textWidth(text, fontSize) > width) {
+      x = 0;
+      y += rowHeight;
+    }
     const line = { x1: x, y1: y - 4, x2: x + sampleWidth, y2: y - 4 };
     const label = element('text', { x: x + indent, y, ...font }, escapeXml(text));
     x += indent + textWidth(text, fontSize) + 12;

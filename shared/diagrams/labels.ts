@@ -40,7 +40,8 @@ export const xAt = ({ x1, y1, x2, y2 }: Line, y: number): number =>
   x1 + (x2 - x1) * Math.min(1, Math.max(0, (y - y1) / (y2 - y1 || 1)));
 
 export function crosses(line: Line, { x, y, width, height }: Box): boolean {
-  const [top, bottom] = [y - height / 2, y + height / 2];
+  const top = y - height / 2;
+  const bottom = y + height / 2;
   if (Math.max(line.y1, line.y2) <= top || Math.min(line.y1, line.y2) >= bottom) return false;
   const ends = [xAt(line, top), xAt(line, bottom)];
   return Math.max(...ends) > x - width / 2 && Math.min(...ends) < x + width / 2;
@@ -129,7 +130,10 @@ export function createLabelPlacer(
     let least = Number.POSITIVE_INFINITY;
     for (const place of places.filter((_, i) => i % stride === 0).map(moveInside)) {
       const cost = costOf(place, least);
-      if (cost < least) [box, least] = [place, cost];
+      if (cost < least) {
+        box = place;
+        least = cost;
+      }
     }
     const isOmitted = (omitsLabels || isOptional) && (faultsOf(box) > 0 || box.width > width);
     if (!isOmitted) taken.push(box);

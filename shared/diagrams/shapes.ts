@@ -14,7 +14,8 @@ const tooltip = (title = ''): string => (title === '' ? '' : element('title', {}
 
 export function drawArrow(arrow: ArrowStyle, line: Line, sender: string, colour: Palette, scale = 1): string {
   const { outcome, isFaint, title, head = 0 } = arrow;
-  const [dx, dy] = [line.x2 - line.x1, line.y2 - line.y1];
+  const dx = line.x2 - line.x1;
+  const dy = line.y2 - line.y1;
   // The arrow is drawn in its own coordinates, which `transform` turns and scales.
   const distance = (Math.sqrt(dx * dx + dy * dy) || 1) / scale;
   const length = distance - 2;

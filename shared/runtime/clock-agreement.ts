@@ -228,7 +228,8 @@ function findWrongClock(
  */
 function findRightClock(running: readonly RunningNode[], leader: RunningNode | undefined): RunningNode {
   const startsUs = running.map((node) => (isMember(node) && node.clock.startErrorUs) || 0);
-  const [lowUs, highUs] = [Math.min(...startsUs) - usualErrorUs, Math.max(...startsUs) + usualErrorUs];
+  const lowUs = Math.min(...startsUs) - usualErrorUs;
+  const highUs = Math.max(...startsUs) + usualErrorUs;
   const excessOf = (node: RunningNode): number => Math.max(0, lowUs - targetOf(node), targetOf(node) - highUs);
   const leastUs = Math.min(...running.map(excessOf));
   return findLargest(

@@ -273,7 +273,8 @@ export async function printLines(...sections: readonly Iterable<string>[]): Prom
       characters += line.length + 1;
       if (characters < charactersPerPrint) continue;
       console.log(batch.join('\n'));
-      [batch, characters] = [[], 0];
+      batch = [];
+      characters = 0;
       await (process.stdout.writableNeedDrain ? once(process.stdout, 'drain') : setImmediate());
     }
   if (batch.length > 0) console.log(batch.join('\n'));

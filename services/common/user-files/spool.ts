@@ -78,7 +78,10 @@ export class Spool {
   /** Discards the data. */
   close(): void {
     if (this.#file !== undefined) closeSync(this.#file);
-    [this.#file, this.#blocksInFile, this.#blocksInMemory, this.#used] = [undefined, 0, [], 0];
+    this.#file = undefined;
+    this.#blocksInFile = 0;
+    this.#blocksInMemory = [];
+    this.#used = 0;
   }
 
   #storeBlock(): void {

@@ -154,7 +154,8 @@ function setNodeStates(registry: Meters, cluster: StateView): void {
 }
 
 function setLastEvent(registry: Meters, { journal, nodes, snapshot, switches }: Monitor): void {
-  const [change, convergence] = [journal.changeAt(), journal.lastAt('convergence')];
+  const change = journal.changeAt();
+  const convergence = journal.lastAt('convergence');
   const nameOf = (id: number): string => nodes.find((node) => node.id === id)?.name ?? `${id}`;
   const switchUs = switches.all.at(-1)?.trueUs ?? 0;
   const switchText = switches.endsWithLockRestart ? 'The lock restarted' : 'The last switch was';

@@ -74,7 +74,9 @@ export function openAssignment(typed: string): OpenedAssignment {
     throw usageFailure(
       `There is no assignment ${typed}${didYouMean(typed, names)}. Use ${names.join(', ')}, or the path of an assignment's folder.`,
     );
-  const [folder, main] = statSync(typed).isDirectory() ? [typed, mainFileName] : [dirname(typed), basename(typed)];
+  const isFolder = statSync(typed).isDirectory();
+  const folder = isFolder ? typed : dirname(typed);
+  const main = isFolder ? mainFileName : basename(typed);
   if (!existsSync(join(folder, main))) refuseMisnamed(folder);
   return read(filesIn(folder), typed, main, folder === '.' ? '' : join(folder, sep));
 }

@@ -39,7 +39,8 @@ export const maxPrograms = 8;
 export const hasWantedName = (path: string, { wanted }: Search): boolean => simplifyName(path) === simplifyName(wanted);
 
 export function hasOtherLanguage(path: string, { wanted }: Search): boolean {
-  const [name, wantedName] = [simplifyName(path), simplifyName(wanted)];
+  const name = simplifyName(path);
+  const wantedName = simplifyName(wanted);
   return isSourceName(name) && isSourceName(wantedName) && posix.extname(name) !== posix.extname(wantedName);
 }
 

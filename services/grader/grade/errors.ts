@@ -61,7 +61,8 @@ function findType(output: string, sources: Sources): string | undefined {
 
 /** Such as `AttributeError in ring.py, line 13: self.alive.delete(peer)`. A report with secret seeds may show it. */
 export function describeError(output: string, sources: Sources): string | undefined {
-  const [type, place] = [findType(output, sources), findPlace(output, sources)];
+  const type = findType(output, sources);
+  const place = findPlace(output, sources);
   if (place === undefined) return type;
   return type === undefined ? `See ${place}` : `${type} in ${place}`;
 }

@@ -45,7 +45,8 @@ export async function* gradeClass(submissions: readonly Submission[], options: C
     );
 
   for (const [index, each] of submissions.entries()) {
-    const [survey, key] = [surveys[index] as Survey, keys[index] as string];
+    const survey = surveys[index] as Survey;
+    const key = keys[index] as string;
     const earlier = finished.find(key);
     if (earlier !== undefined) {
       yield earlier;

@@ -17,7 +17,9 @@ export const listScores: ListMarks = (bytes) =>
   readRows(bytes)
     .slice(1)
     .flatMap((row) => {
-      const [name, score, maximum] = [cellOf(row, 0), cellOf(row, 1), cellOf(row, 2)];
+      const name = cellOf(row, 0);
+      const score = cellOf(row, 1);
+      const maximum = cellOf(row, 2);
       return score === '0' ? [name] : [name, `${name}: ${score} of ${maximum}`];
     });
 

@@ -24,7 +24,8 @@ export const removeDownloadNumber = (path: string): string => path.replace(/ ?\(
 
 /** `wanted` is the file in the command. Without a command, it is the task's name with `.*`, which fits any language. */
 export function isNamedAs(path: string, wanted: string): boolean {
-  const [name, wantedName] = [simplifyName(path), simplifyName(wanted)];
+  const name = simplifyName(path);
+  const wantedName = simplifyName(wanted);
   if (!wantedName.endsWith('.*')) return name === wantedName;
   return isSourceName(name) && stemOf(name).replaceAll('_', '') === stemOf(wantedName).replaceAll('_', '');
 }

@@ -33,8 +33,8 @@ export async function findValues(slot: Slot): Promise<Values> {
   if (input.argChoices !== undefined) return { names: input.argChoices };
   const { names, isList } = (input.parseArg ?? {}) as Partial<NamesParser<unknown>>;
   if (names !== undefined) return isList ? commaSeparated(names) : { names };
-  const [key, placeholder] =
-    input instanceof Option ? [input.long, /<([\w-]+)/.exec(input.flags)?.[1] ?? ''] : [input.name(), input.name()];
+  const key = input instanceof Option ? input.long : input.name();
+  const placeholder = input instanceof Option ? (/<([\w-]+)/.exec(input.flags)?.[1] ?? '') : input.name();
   return (sourcesByCommand[`${command.name()} ${key}`] ?? sourcesByPlaceholder[placeholder])?.(slot) ?? {};
 }
 

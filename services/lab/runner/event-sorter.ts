@@ -57,6 +57,7 @@ export class EventSorter {
     if (this.#batch.length === 0) return;
     for (const { line } of this.#batch.sort(compareEvents)) this.#spool.write(`${line}\n`);
     this.#batchEnds.push(this.#spool.size);
-    [this.#batch, this.#characters] = [[], 0];
+    this.#batch = [];
+    this.#characters = 0;
   }
 }

@@ -130,7 +130,10 @@ async function recordCluster(
       program,
       interrupt: task.signal,
       onLaunch: task.handleInterrupts,
-      onStart: (at, timed) => ([from, played] = [at, timed]),
+      onStart: (at, timed) => {
+        from = at;
+        played = timed;
+      },
     });
     async function play(observe: (event: HistoryEvent) => void): Promise<Ending> {
       task.show(`Checking ${scenario.name}`);

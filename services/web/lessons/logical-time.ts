@@ -15,7 +15,8 @@ const areConcurrent = (a: StampedEvent, b: StampedEvent): boolean => !precedes(a
 
 function describeRun(context: Context, events: readonly StampedEvent[]): readonly Step[] | undefined {
   const receipts = events.flatMap((receipt) => (receipt.send ? [{ receipt, send: receipt.send }] : []));
-  const [first, last] = [receipts[0], receipts[messageCount - 1]];
+  const first = receipts[0];
+  const last = receipts[messageCount - 1];
   const concurrent = events.flatMap((a) =>
     events.filter((b) => a.lamport < b.lamport && areConcurrent(a, b)).map((b) => [a, b] as const),
   );

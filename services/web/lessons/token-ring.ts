@@ -10,7 +10,9 @@ import { tokenRingCluster } from './clusters.ts';
 import { type Context, findEvent, isDelivered, type Lesson, messagesOf, type Roles } from './lesson.ts';
 import { lockLesson } from './locks.ts';
 
-const [early, late, victim] = ['p5', 'p3', 'p1'] as const;
+const early = 'p5';
+const late = 'p3';
+const victim = 'p1';
 
 const passesIn = (context: Context): readonly Message[] => messagesOf(context, 'token-ring').filter(isDelivered);
 
@@ -39,7 +41,8 @@ export const tokenRingLesson: Lesson = {
       explain(context) {
         const pass = passesIn(context).find(({ to }) => to === context.lowest.id);
         if (pass === undefined) return undefined;
-        const [from, to] = [context.node(pass.from).name, context.node(pass.to).name];
+        const from = context.node(pass.from).name;
+        const to = context.node(pass.to).name;
         const steps = [
           {
             rule: 'Only the node that has the token may enter the critical section.',

@@ -27,7 +27,8 @@ export function happenedBefore(a: VectorTime, b: VectorTime): boolean {
   const ids = new Set([...Object.keys(a), ...Object.keys(b)].map(Number)) as Set<NodeId>;
   let less = false;
   for (const id of ids) {
-    const [x, y] = [a[id] ?? 0, b[id] ?? 0];
+    const x = a[id] ?? 0;
+    const y = b[id] ?? 0;
     if (x > y) return false;
     if (x < y) less = true;
   }

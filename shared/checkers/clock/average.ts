@@ -197,7 +197,8 @@ export function averageChecker(
     // average.
     const correct =
       holdMajority(meeting(['honest-clocks'])) && offsets.length - agreeing.length <= tolerated ? agreeing : offsets;
-    const [low, high] = [shortest(...correct), longest(...correct)];
+    const low = shortest(...correct);
+    const high = longest(...correct);
     if (moved >= low - readingError && moved <= high + readingError) return;
     // A faulty clock that is read within gamma of a correct one is accepted as correct, and can pull the mean by less
     // than gamma.

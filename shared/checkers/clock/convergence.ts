@@ -162,7 +162,8 @@ export function convergenceCheckers(
     const nodes = [...records].map(([id, { name, role, record }]) => {
       const segment = segments.get(id);
       const { driftPpm = null, status = 'unknown' } = segment ?? {};
-      const [errorUs, slew] = segment === undefined ? [null] : [errorAt(segment, at), slewAt(segment, at)];
+      const errorUs = segment === undefined ? null : errorAt(segment, at);
+      const slew = segment && slewAt(segment, at);
       return { name, role, clock: { errorUs, driftPpm, status, slew, ...record } };
     });
     const setup = leader === undefined ? null : { clock: waits.algorithmOf(leader.node) };

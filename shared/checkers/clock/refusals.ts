@@ -72,10 +72,8 @@ export function trackRefusals(
 
   /** The target clock of `node` minus that of `other`. */
   function trueOffset(node: NodeId, other: NodeId | null | undefined, at: TrueTime): number {
-    const [first, second] = [
-      segments.get(node),
-      other === null || other === undefined ? undefined : segments.get(other),
-    ];
+    const first = segments.get(node);
+    const second = other === null || other === undefined ? undefined : segments.get(other);
     return first === undefined || second === undefined ? 0 : targetErrorAt(first, at) - targetErrorAt(second, at);
   }
 

@@ -57,7 +57,10 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
     maxOverlap = overlapAt(trueUs).longest;
     // The search for a cause prefers the nodes at the end of a proof.
     for (const violation of overlap.violations) findings.record({ ...violation, proof: [event, ...violation.proof] });
-    if (overlap.violations.length > 0 && !isCounted) [occasions, isCounted] = [occasions + 1, true];
+    if (overlap.violations.length > 0 && !isCounted) {
+      occasions += 1;
+      isCounted = true;
+    }
     leaderships.delete(node);
     if (leaderships.size < 2) isCounted = false;
   }

@@ -107,7 +107,10 @@ export function checkBypass({ descriptor, observer, cluster, waitingOf, listWait
           const wait = waits.get(node);
           if (wait === undefined) continue;
           if (node !== event.node) countBypass(node, wait, event);
-          else [entered, sum] = [entered + 1, sum + wait.passed];
+          else {
+            entered += 1;
+            sum += wait.passed;
+          }
         }
       },
     },

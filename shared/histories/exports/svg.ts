@@ -60,7 +60,8 @@ const drawnKinds = [
 function activitiesOf(bars: Bars, node: number): readonly Activity[] {
   const runs = bars.bars(node, 'up');
   const absences = [undefined, ...runs].flatMap((run, i): readonly Activity[] => {
-    const [fromUs, untilUs] = [run?.toUs ?? -Infinity, runs[i]?.fromUs ?? Infinity];
+    const fromUs = run?.toUs ?? -Infinity;
+    const untilUs = runs[i]?.fromUs ?? Infinity;
     return fromUs < untilUs
       ? [{ kind: isSilent(run?.stateAfter) ? run.stateAfter : 'down', node, fromUs, untilUs }]
       : [];

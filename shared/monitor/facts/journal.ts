@@ -86,7 +86,8 @@ export class Journal implements JournalPart {
   /** Returns the last change by `atUs` of the nodes that run, or of the sides of the network. */
   changeAt(atUs = Number.POSITIVE_INFINITY): Change | undefined {
     const changes = this.changes.filter(({ kind, fromUs }) => fromUs <= atUs && !localKinds.includes(kind));
-    const [last, start] = [changes.at(-1), changes.findLast(({ kind }) => !stallKinds.includes(kind))];
+    const last = changes.at(-1);
+    const start = changes.findLast(({ kind }) => !stallKinds.includes(kind));
     const isStall = last?.kind === 'resumed' && start?.kind === 'started';
     return isStall && last.fromUs - Number(start.events.at(-1)?.trueUs) < startUs ? start : last;
   }

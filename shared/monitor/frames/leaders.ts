@@ -19,7 +19,8 @@ export const newestLeaderOf = (state: Pick<StateView, 'nodes'>): NodeView | unde
   leadersOf(state).reduce<NodeView | undefined>(withHigherTerm, undefined);
 
 function withHigherTerm(a: NodeView | undefined, b: NodeView): NodeView {
-  const [termA, termB] = [parseTerm(a?.term ?? ''), parseTerm(b.term ?? '')];
+  const termA = parseTerm(a?.term ?? '');
+  const termB = parseTerm(b.term ?? '');
   return a !== undefined && termA !== undefined && (termB === undefined || compareTerms(termA, termB) > 0) ? a : b;
 }
 

@@ -153,7 +153,9 @@ export class ConvergenceCutter implements Cutter {
   #addSample(sample: ClockSample): void {
     const { atUs, errorsUs } = sample;
     const { nodes, journal } = this.#past;
-    const [episode, previous, steps] = [this.#episode, this.#previous, this.#steps.splice(0)];
+    const episode = this.#episode;
+    const previous = this.#previous;
+    const steps = this.#steps.splice(0);
     const returned = nodes.filter((_, i) => errorsUs[i] !== null && previous?.errorsUs[i] == null).map(({ id }) => id);
     const isFirstStart = returned.every((id) => !this.#sampled.has(id));
     for (const id of returned) this.#sampled.add(id);

@@ -35,7 +35,8 @@ function chooseExchange(
   samples: readonly ConsoleEventOf<'cristian.sampled'>[],
   comparison: Comparison | undefined,
 ): Decision | undefined {
-  const [shortest, last] = [samples.find(({ roundTrip }) => roundTrip === event.roundTrip), samples.at(-1)];
+  const shortest = samples.find(({ roundTrip }) => roundTrip === event.roundTrip);
+  const last = samples.at(-1);
   // The first samples may be older than the events.
   if (last === undefined || samples.length < event.samples) return undefined;
   const head = { kind: 'exchange', event, newestUs: comparison?.single ?? null, sizeUs: Math.abs(event.by) } as const;

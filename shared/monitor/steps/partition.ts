@@ -95,7 +95,8 @@ export const partitionTeller: Teller<Partition> = {
   headline: (partition, { nameOf }) => describeFact(summaryOf(partition), nameOf),
   figures: (partition, cast) =>
     draftPhases(partition, cast).map((steps) => {
-      const [first, last] = [steps[0], steps.at(-1)] as [Draft, Draft];
+      const first = steps[0] as Draft;
+      const last = steps.at(-1) as Draft;
       return wordDraft({ ...last, text: [...first.text, ...last.text] }, cast.nameOf);
     }),
   story: (partition, cast) => ({

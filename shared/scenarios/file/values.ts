@@ -140,7 +140,8 @@ export const durationRange = scalar<readonly [Duration, Duration]>(
   { type: 'string', pattern: `^${durationPattern}(:${durationPattern})?$` },
   (text) => {
     const parts = text.split(':').map((part) => readDuration(part, -maxDuration));
-    const [shortest, longest] = [parts[0], parts.at(-1)];
+    const shortest = parts[0];
+    const longest = parts.at(-1);
     return parts.length > 2 || shortest === undefined || longest === undefined || shortest > longest
       ? undefined
       : [atLeastZero(shortest), atLeastZero(longest)];

@@ -38,8 +38,9 @@ const delays: readonly Delay[] = [
   { distribution: 'pareto', least: milliseconds(1), shape: 2.5 },
 ];
 
-/** Faults occur between the first two times, and the run ends at the third. */
-const [faultsFrom, faultsUntil, end] = [seconds(4), seconds(30), seconds(60)] as const;
+const faultsFrom = seconds(4);
+const faultsUntil = seconds(30);
+const runEnd = seconds(60);
 
 export function randomCluster(seed: number, options: RandomClusterOptions = {}): Scenario {
   const random = stream(seed, 'cluster');
@@ -78,7 +79,7 @@ export function randomCluster(seed: number, options: RandomClusterOptions = {}):
     },
     delay: pick(random, delays),
     loss: pick(random, [0, 0, 0.01, 0.05]),
-    span: end,
+    span: runEnd,
     timeline: planNemesis({
       seed,
       nodes: nodes.map(({ name }) => name),

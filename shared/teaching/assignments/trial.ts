@@ -78,8 +78,10 @@ function checkRun(
       end === undefined ? launchAgain : stopAfter(played.steps.filter(({ at }) => at <= end).length, launchAgain),
     );
     violation = compareRuns(played.steps, second.steps) ?? violation;
-    if (violation === undefined && second.error !== undefined)
-      [played, violation] = [second, findViolation(trial, second)];
+    if (violation === undefined && second.error !== undefined) {
+      played = second;
+      violation = findViolation(trial, second);
+    }
   }
   if (violation === undefined) onPass?.(played);
   const steps = runs.reduce((total, run) => total + run.steps.length, 0);

@@ -54,7 +54,8 @@ export function computeLayout(
   const members = cluster.filter(({ role }) => role === 'member').toSorted((a, b) => rankOf(a) - rankOf(b));
   const nodes = [...members, ...cluster.filter(({ role }) => role !== 'member').toReversed()];
   const step = (2 * Math.PI) / nodes.length;
-  const [spaceX, spaceY] = [width / 2 - label.width * fontSize, height / 2 - label.height * fontSize];
+  const spaceX = width / 2 - label.width * fontSize;
+  const spaceY = height / 2 - label.height * fontSize;
   // The link between a node's two neighbours passes the node at this fraction of the ellipse's radius, or further away.
   const clearance = Math.min(0.3, 1 - Math.cos(step) || 1);
   const radius = Math.floor(
@@ -76,9 +77,11 @@ export function computeLayout(
 
 /** Returns the segment between two nodes, from the edge of one circle to the edge of the other. */
 export function segmentBetween(from: Point, to: Point, radius: number): readonly [Point, Point] {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   const length = Math.hypot(dx, dy) || 1;
-  const [x, y] = [(dx / length) * radius, (dy / length) * radius];
+  const x = (dx / length) * radius;
+  const y = (dy / length) * radius;
   return [
     { x: from.x + x, y: from.y + y },
     { x: to.x - x, y: to.y - y },

@@ -37,7 +37,8 @@ export function messagePathOf(
   { positions, radius }: Layout,
   { message, flight }: DrawnMessage,
 ): { readonly from: Point; readonly to: Point; readonly at: Point } | undefined {
-  const [a, b] = [positions.get(message.from), positions.get(message.to)];
+  const a = positions.get(message.from);
+  const b = positions.get(message.to);
   if (a === undefined || b === undefined) return undefined;
   const [from, to] = segmentBetween(a, b, radius + 7);
   return { from, to, at: pointAlong(from, to, flight.progress) };

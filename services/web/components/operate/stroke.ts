@@ -35,7 +35,8 @@ export function interpretStroke(
 ): StrokeCut | undefined {
   if (Math.hypot(stroke.to.x - stroke.from.x, stroke.to.y - stroke.from.y) < minStrokeLength) return undefined;
   const crossed = links.filter(([a, b]) => {
-    const [from, to] = [positions.get(a), positions.get(b)];
+    const from = positions.get(a);
+    const to = positions.get(b);
     return from !== undefined && to !== undefined && intersects(stroke, { from, to });
   });
   const [only] = crossed;

@@ -72,7 +72,8 @@ export function Offsets({ reference, heading, rows, mean, minRangeUs = 0 }: Offs
     minRangeUs / 2,
     ...rows.flatMap(({ us, boundUs = 0 }) => [us - boundUs, us + boundUs]),
   ];
-  const [min, max] = [Math.min(...values), Math.max(...values)];
+  const min = Math.min(...values);
+  const max = Math.max(...values);
   const percentOf = (us: number): number => (max === min ? 50 : 3 + (94 * (us - min)) / (max - min));
   const at = (us: number) => ({ left: `${percentOf(us)}%` });
   /** A label is centred on its value, unless it would then leave the track. */

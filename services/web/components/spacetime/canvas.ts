@@ -63,7 +63,8 @@ export class DiagramCanvas {
    */
   resize({ clientWidth, clientHeight }: HTMLElement, nodes: readonly Omit<Row, 'y'>[], isRotated: boolean): number {
     const { frame, sheet, canvas } = this.#layers;
-    const [width, height] = isRotated ? [clientHeight, clientWidth] : [clientWidth, clientHeight];
+    const width = isRotated ? clientHeight : clientWidth;
+    const height = isRotated ? clientWidth : clientHeight;
     this.#isRotated = isRotated;
     this.#height = height;
     Object.assign(frame.style, {
@@ -71,7 +72,8 @@ export class DiagramCanvas {
       height: `${height}px`,
       transform: isRotated ? `translateX(${height}px) rotate(90deg)` : '',
     });
-    [canvas.width, canvas.height] = [width * this.#ratio, height * this.#ratio];
+    canvas.width = width * this.#ratio;
+    canvas.height = height * this.#ratio;
     this.#ctx.scale(this.#ratio, this.#ratio);
     const laneHeight = (height - axisHeight - faultRowPx) / nodes.length;
     const yOf = (lane: number): number =>
@@ -173,7 +175,8 @@ export class DiagramCanvas {
     }
     for (const { node, trueUs } of cone.hiddenEntries ?? []) {
       // Put the label on the side facing the selected message, where the lane has no arrow of the cone.
-      const [x, y] = [xOf(view, trueUs), this.rows.find(({ id }) => id === node)?.y ?? 0];
+      const x = xOf(view, trueUs);
+      const y = this.rows.find(({ id }) => id === node)?.y ?? 0;
       if (trueUs <= cone.of.sentUs) this.#drawLabel('● via heartbeat', x - 5, y + 4, 'left');
       else this.#drawLabel('via heartbeat ●', x + 5, y + 4, 'right');
     }

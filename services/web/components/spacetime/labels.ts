@@ -78,10 +78,8 @@ export function labelsOf(scene: LabelledScene, focus: TimeSpan | undefined, area
   }
   /** The positions of a text inside a time span, from left to right. */
   const within = (text: string, from: number, to: number, y: number): readonly Point[] => {
-    const [first, last] = [
-      Math.max(0, from) + measure(text) / 2 + gapPx,
-      Math.min(width, to) - measure(text) / 2 - gapPx,
-    ];
+    const first = Math.max(0, from) + measure(text) / 2 + gapPx;
+    const last = Math.min(width, to) - measure(text) / 2 - gapPx;
     return Array.from({ length: Math.max(0, Math.floor((last - first) / 20) + 1) }, (_, i) => ({
       x: first + 20 * i,
       y,

@@ -33,7 +33,8 @@ export function logicalScene(view: Viewport, atUs: number, rows: readonly Row[],
   const arrows: Arrow[] = [];
   for (const event of events.filter(({ send }) => send === undefined)) {
     const { message, lamport: time } = event;
-    const [from, to] = [rowOf.get(message.from), rowOf.get(message.to)];
+    const from = rowOf.get(message.from);
+    const to = rowOf.get(message.to);
     if (from === undefined || to === undefined) continue;
     const arrived = events.find(({ send }) => send === event)?.lamport;
     counts.push({ row: from, x: x(time), time });

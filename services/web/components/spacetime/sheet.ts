@@ -119,7 +119,8 @@ export class Sheet {
 
   #createCanvas(): HTMLCanvasElement {
     const canvas = document.createElement('canvas');
-    [canvas.width, canvas.height] = [tileWidth * this.#ratio, this.#height * this.#ratio];
+    canvas.width = tileWidth * this.#ratio;
+    canvas.height = this.#height * this.#ratio;
     canvas.style.width = `${tileWidth}px`;
     canvas.getContext('2d', { alpha: false })?.scale(this.#ratio, this.#ratio);
     return canvas;

@@ -28,7 +28,8 @@ export function Links({ layout: { positions, radius } }: { readonly layout: Layo
   const connects = ({ pair: [a, b] }: FaultyLink, [c, d]: Pair): boolean =>
     (a === c && b === d) || (a === d && b === c);
   const endpointsOf = ([a, b]: Pair): readonly [Point, Point] | undefined => {
-    const [from, to] = [positions.get(a), positions.get(b)];
+    const from = positions.get(a);
+    const to = positions.get(b);
     return from && to && segmentBetween(from, to, radius + 6);
   };
   const lines = (pairs: readonly Pair[], kind: string) =>

@@ -17,12 +17,15 @@ export function createSolver(
   const last = signal<{ readonly key: string; readonly reply: Reply } | undefined>(undefined);
   let worker: ReturnType<typeof startWorker> | undefined;
   let state: 'loading' | 'idle' | 'busy' = 'loading';
-  let [running, waiting]: (Question | undefined)[] = [];
+  let running: Question | undefined;
+  let waiting: Question | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function sendNext(): void {
     clearTimeout(timer);
-    [running, waiting, timer] = [waiting, undefined, undefined];
+    running = waiting;
+    waiting = undefined;
+    timer = undefined;
     state = running === undefined ? 'idle' : 'busy';
     if (running !== undefined) worker?.postMessage(running);
   }
@@ -36,7 +39,8 @@ export function createSolver(
 
   function restart(): void {
     endWorker();
-    [worker, state] = [startWorker(), 'loading'];
+    worker = startWorker();
+    state = 'loading';
     worker.onmessage = ({ data }: MessageEvent<Reply | 'loaded'>) => {
       if (data !== 'loaded') last.value = { key: JSON.stringify(running), reply: data };
       sendNext();

@@ -12,6 +12,7 @@ import type { TimeSpan } from '../playback/viewport.ts';
  */
 export const overlapsOf = (bar: Bar, bars: readonly Bar[]): readonly TimeSpan[] =>
   bars.flatMap((other) => {
-    const [fromUs, toUs] = [Math.max(bar.fromUs, other.fromUs), Math.min(bar.toUs, other.toUs)];
+    const fromUs = Math.max(bar.fromUs, other.fromUs);
+    const toUs = Math.min(bar.toUs, other.toUs);
     return other.node === bar.node || other.kind !== bar.kind || toUs <= fromUs ? [] : [{ fromUs, toUs }];
   });

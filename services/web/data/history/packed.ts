@@ -11,7 +11,10 @@ type Fields = Record<string, unknown>;
  * Each value is encoded as a token, which is the integer `4 * argument + tag`. These are the tags. Token 0 means that
  * the value is unchanged.
  */
-const [difference, entry, array, object] = [0, 1, 2, 3];
+const difference = 0;
+const entry = 1;
+const array = 2;
+const object = 3;
 const tags = 4;
 /**
  * Strings that differ only in their numbers share a dictionary entry. The entry has a 1 in place of each number, and

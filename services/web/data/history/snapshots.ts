@@ -88,7 +88,8 @@ export class SnapshotHistory {
 
   /** Returns the snapshots in a span of true time, plus the last one before it and the first one after it. */
   between(fromUs: number, toUs: number): readonly TimedState[] {
-    const [from, to] = [this.#countUpTo(fromUs) - 1, this.#countUpTo(toUs) + 1];
+    const from = this.#countUpTo(fromUs) - 1;
+    const to = this.#countUpTo(toUs) + 1;
     const { length } = this.#older;
     return [...this.#older.slice(from, to), ...this.#recent.slice(from - length, to - length)];
   }

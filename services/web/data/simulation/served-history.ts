@@ -17,7 +17,8 @@ export async function openServedHistory(query: URLSearchParams): Promise<void> {
     ];
     return;
   }
-  const [fromUs, toUs] = [Number(query.get('from')), Number(query.get('until'))];
+  const fromUs = Number(query.get('from'));
+  const toUs = Number(query.get('until'));
   const family = families.find((name) => name === query.get('only'));
   const showSpan = (): void => {
     store.playback.seek(toUs);

@@ -178,7 +178,8 @@ function RatesFigure({ rates }: { readonly rates: Rates | undefined }) {
   if (rates === undefined || newest === undefined)
     return <Figure title={titles.rates} caption="This node has no estimate of the leader’s clock rate." />;
   const all = [...rates.estimated, ...rates.true];
-  const [min, max] = [Math.min(...all.map(([, ppm]) => ppm)), Math.max(...all.map(([, ppm]) => ppm))];
+  const min = Math.min(...all.map(([, ppm]) => ppm));
+  const max = Math.max(...all.map(([, ppm]) => ppm));
   const middle = (min + max) / 2;
   const halfRange = Math.max(5, 0.6 * (max - min));
   const ends = [middle - halfRange, middle + halfRange] as const;

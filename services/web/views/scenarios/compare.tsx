@@ -99,7 +99,8 @@ const inWords = (cell = ''): string =>
   Object.hasOwn(verdictStyles, cell) ? verdictStyles[cell as keyof typeof verdictStyles].text : cell;
 
 export function ComparisonTable({ captions }: Comparison) {
-  const [one, two] = [runResult.value, other.value];
+  const one = runResult.value;
+  const two = other.value;
   const [titles, ...rows] =
     one === undefined || two === undefined
       ? []

@@ -77,7 +77,8 @@ export function steadyOffsetBounds(exchanges: readonly Exchange[], rho: Ppm): St
   const maxRate = maxDivergenceRate(rho);
   const bestRate = findMaximum(gap, maxRate);
   if (gap(bestRate) < 0) return undefined;
-  const [slowest, fastest] = [findRateLimit(gap, bestRate, -maxRate), findRateLimit(gap, bestRate, maxRate)];
+  const slowest = findRateLimit(gap, bestRate, -maxRate);
+  const fastest = findRateLimit(gap, bestRate, maxRate);
   return { at, low: low(slowest), high: high(fastest), slowest: ppm(slowest), fastest: ppm(fastest) };
 }
 

@@ -30,7 +30,8 @@ function pathToRoot(shape: TreeShape, index: number, size: number): readonly num
 
 /** The path between two nodes, including both. Empty if either is not a member. */
 export function pathBetween(shape: TreeShape, members: readonly NodeId[], from: NodeId, to: NodeId): readonly NodeId[] {
-  const [start, end] = [members.indexOf(from), members.indexOf(to)];
+  const start = members.indexOf(from);
+  const end = members.indexOf(to);
   if (start < 0 || end < 0) return [];
   const up = pathToRoot(shape, start, members.length);
   const down = pathToRoot(shape, end, members.length);

@@ -80,7 +80,8 @@ export function explainSwappedCorrections(steps: readonly CausalStep[]): Hint | 
   const swap = listRounds(steps).map(findSwap).find(Boolean);
   if (swap === undefined) return undefined;
   const [{ step, by }, owner] = swap;
-  const [name, ownerName] = [nameOf(step.node), nameOf(owner.step.node)];
+  const name = nameOf(step.node);
+  const ownerName = nameOf(owner.step.node);
   return joinHints(
     (quote) =>
       phrase`${name} moved its clock${quote(` ${describeMove(by)}`, '')}${cite(step)}. That amount would have brought ${ownerName} to the average, but not ${name}.`,

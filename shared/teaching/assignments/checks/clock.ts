@@ -39,7 +39,8 @@ function* sampleClocks(run: Run): Generator<Sample> {
   const current = new Map<number, EventOf<'clock.line'>>();
   let next = 0;
   for (const period of quietPeriodsOf(run)) {
-    const [first, last] = [period.from + convergenceTime, period.until - 1];
+    const first = period.from + convergenceTime;
+    const last = period.until - 1;
     if (first > last) continue;
     const breakpoints = segments.flatMap(({ trueUs }) =>
       trueUs > first && trueUs <= last ? [trueUs - 1, trueUs] : [],

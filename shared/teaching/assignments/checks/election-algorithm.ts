@@ -56,7 +56,8 @@ function electionsOf(observed: Observed, which: Elections): readonly Election[] 
       decisions: [...changes.values()].filter((step) => step.at >= since && step !== victory),
       isSuccession: previous !== undefined && !running.has(previous),
     };
-    [since, previous] = [until, victory?.node];
+    since = until;
+    previous = victory?.node;
     return election !== undefined && (from === 0) === (which === 'first') ? [election] : [];
   });
 }

@@ -142,7 +142,8 @@ function entriesOf(timestamp: Timestamp): ReadonlyMap<string, number> {
 
 /** For each entry that either timestamp has, how much higher it is in `b`. A missing entry is 0. */
 function differencesOf(a: Timestamp, b: Timestamp): readonly number[] {
-  const [first, second] = [entriesOf(a), entriesOf(b)];
+  const first = entriesOf(a);
+  const second = entriesOf(b);
   return [...new Set([...first.keys(), ...second.keys()])].map((key) => (second.get(key) ?? 0) - (first.get(key) ?? 0));
 }
 

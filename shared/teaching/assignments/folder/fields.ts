@@ -80,7 +80,8 @@ function parseQuantity(text: string): { readonly value: number; readonly unit: R
 /** `3..5`, or one value. A range may be empty. Zero needs no unit. */
 function parseRange(text: string): Range | undefined {
   const parts = text.split(/\.\.|:/).map((part) => parseQuantity(part.trim()));
-  const [low, high] = [parts[0], parts.at(-1)];
+  const low = parts[0];
+  const high = parts.at(-1);
   if (low === undefined || high === undefined || parts.length > 2) return undefined;
   const unit = low.unit || high.unit;
   const isUniform = [low, high].every((end) => end.unit === unit || (end.unit === '' && end.value === 0));

@@ -162,7 +162,8 @@ const countsOf = ({ nodes }: ScenarioTemplate): readonly (number | undefined)[] 
   nodes === undefined ? [undefined] : idsUpTo(nodes.max).slice(nodes.min - 1);
 
 /** These draw the lowest and the highest value of every range. */
-const [drawLowest, drawHighest]: readonly [Random, Random] = [() => 0, () => 1 - Number.EPSILON];
+const drawLowest: Random = () => 0;
+const drawHighest: Random = () => 1 - Number.EPSILON;
 const sampleCount = 8;
 
 /**

@@ -59,7 +59,8 @@ function findOldTimeLine(steps: readonly TimedExchange[], zoneUs: number): strin
     );
     const last = times.at(-1);
     if (last === undefined) return false;
-    const [before, after] = [line.slice(times.at(-2)?.end, last.start), line.slice(last.end)];
+    const before = line.slice(times.at(-2)?.end, last.start);
+    const after = line.slice(last.end);
     if (namesOldTime.test(before) || namesOldTime.test(after)) return false;
     return namesNewTime.test(before) ? !addsAmount.test(after) : !mayMeanOldTime && endsLine.test(after);
   }

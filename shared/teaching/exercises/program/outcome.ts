@@ -154,7 +154,8 @@ function judgeAdjustments(
   const firstTimes = clocks.flatMap(({ adjustments }) => adjustments[0]?.at ?? []);
   const starts = clocks.map(({ startUs }) => startUs);
   const ends = clocks.map(({ startUs, adjustmentUs }) => startUs + adjustmentUs);
-  const [earliest, latest] = [Math.min(...ends), Math.max(...ends)];
+  const earliest = Math.min(...ends);
+  const latest = Math.max(...ends);
   const clocksAgree =
     Math.max(latest - earliest, Math.min(...starts) - earliest, latest - Math.max(...starts)) <= toleranceUs;
   return {

@@ -15,7 +15,9 @@ const timeOfDay = /(\d\d?)(?::| ?h )(\d\d?)(?:(?::| ?m(?:in)? )(\d\d?(?:\.\d+)?)
 const plainNumber = /-?\d+(?:,\d{3}(?!\d))*(?:\.\d+)?/;
 const eitherForm = new RegExp(`${timeOfDay.source}|${plainNumber.source}`, 'g');
 
-const [secondUs, minuteUs, hourUs] = [1e6, 60e6, 3_600e6];
+const secondUs = 1e6;
+const minuteUs = 60e6;
+const hourUs = 3_600e6;
 const unitsUs = [1, 1_000, secondUs, minuteUs, hourUs];
 /** An afternoon may be printed with `PM`. */
 const halfDayUs = 12 * hourUs;

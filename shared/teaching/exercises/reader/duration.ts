@@ -18,7 +18,8 @@ export function parseSpan(text: string): number {
   for (const part of unsigned === '0' ? [] : unsigned.split(/(?<=\p{L})(?<!\de) ?(?=\d)/u)) {
     const [, count, unit = ''] = /^(\d*\.?\d+(?:e[+-]?\d+)?) ?(\p{L}+)$/u.exec(part) ?? [];
     const us = Number(count) * lengthOf(unit);
-    [total, above] = [us < above && lengthOf(unit) < above ? total + us : Number.NaN, lengthOf(unit)];
+    total = us < above && lengthOf(unit) < above ? total + us : Number.NaN;
+    above = lengthOf(unit);
   }
   return text.startsWith('-') ? 0 - total : total;
 }

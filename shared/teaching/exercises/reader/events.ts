@@ -84,7 +84,9 @@ function askAboutDots(form: Form, rows: readonly Row[], named: readonly string[]
 
 /** Writes out `e1..e4`, `e1 to e4` and `e1 ... e4`. Other dots are ticks. */
 function expandWord(form: Form, words: readonly string[], i: number, named: readonly string[]): readonly string[] {
-  const [first, word = '', last] = [words[i - 1], words[i], words[i + 1]];
+  const first = words[i - 1];
+  const word = words[i] ?? '';
+  const last = words[i + 1];
   const [, from, to = ''] = /^([^.]+(?:\.[^.]+)?)\.{2,3}([^.]+(?:\.[^.]+)?)$/.exec(word) ?? [];
   if (from !== undefined) {
     const between = listNamesBetween(from, to);

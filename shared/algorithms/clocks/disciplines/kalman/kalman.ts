@@ -31,7 +31,8 @@ const typicalRateError = 100;
 const noiseWindow = 8;
 /** The wander is multiplied or divided by 4 when the score reaches this magnitude. */
 const hysteresis = 16;
-const [lowerThird, upperThird] = [0.186, 0.936];
+const lowerThird = 0.186;
+const upperThird = 0.936;
 
 export function kalman(exchanges: readonly [Exchange, ...Exchange[]], expected: Ppm): FittedLine {
   const [first, ...rest] = exchanges;

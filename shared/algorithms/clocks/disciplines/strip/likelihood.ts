@@ -53,7 +53,8 @@ export function weightedMeanLine(strip: Strip, expected: Ppm): FittedLine {
     while (distance < maxStripRate && logLikelihoodOf(strip.rate + side * distance) > best - maxLogDrop) distance *= 2;
     return side * distance;
   };
-  const [from, to] = [findRangeEnd(-1), findRangeEnd(1)];
+  const from = findRangeEnd(-1);
+  const to = findRangeEnd(1);
   const aheads = new Array<number>(steps + 1);
   const rates = new Array<number>(steps + 1);
   const logWeights = new Array<number>(steps + 1);
