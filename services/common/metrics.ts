@@ -98,10 +98,9 @@ class Meter {
     const options = { name, help, labelNames: Object.keys(labels), registers: [registry] };
     this.#name = name;
     this.#registry = registry;
-    this.#metric =
-      kind === 'histogram'
-        ? new Histogram({ ...options, buckets: [...buckets] })
-        : new (kind === 'gauge' ? Gauge : Counter)(options);
+    if (kind === 'histogram') this.#metric = new Histogram({ ...options, buckets: [...buckets] });
+    else if (kind === 'gauge') this.#metric = new Gauge(options);
+    else this.#metric = new Counter(options);
     this.#labelNames = options.labelNames;
     this.#hasFreeLabels = Object.values(labels).includes('own');
   }

@@ -35,11 +35,9 @@ const largeSpreadUs = 50_000;
 export function formatLeaderLine(state: Pick<StateView, 'leader' | 'term'>, spreadUs: number | null): string {
   const term = termNumberOf(state.term) ?? '-';
   const leader = state.leader === null ? 'No leader yet' : `Leader ${state.leader} (term ${term})`;
-  const spread =
-    spreadUs === null
-      ? 'not known yet'
-      : `${describeDuration(spreadUs)}${spreadUs > largeSpreadUs ? ' -> watch it fall' : ''}`;
-  return `  ${leader}   spread ${spread}`;
+  if (spreadUs === null) return `  ${leader}   spread not known yet`;
+  const hint = spreadUs > largeSpreadUs ? ' -> watch it fall' : '';
+  return `  ${leader}   spread ${describeDuration(spreadUs)}${hint}`;
 }
 
 /** The command ends the line, so that it is easy to copy. */

@@ -87,12 +87,12 @@ export async function findPortProblems(
         );
   const [node] = probes.filter(({ reason }) => reason !== undefined);
   const owner = base === 0 ? undefined : owners.find(({ id }) => base + id === console);
-  const reason =
-    console === 0
-      ? undefined
-      : owner === undefined
-        ? await probeTcpPort(console)
-        : `is needed for ${owner.name} (LOCKSTEP_PORT_BASE plus ${owner.id})`;
+  async function probeConsolePort(): Promise<string | undefined> {
+    if (console === 0) return undefined;
+    if (owner !== undefined) return `is needed for ${owner.name} (LOCKSTEP_PORT_BASE plus ${owner.id})`;
+    return probeTcpPort(console);
+  }
+  const reason = await probeConsolePort();
   return [
     ...(node === undefined
       ? []

@@ -89,14 +89,12 @@ export function restoreState(directory: string, start: StartContext): RestoredSt
     return writer.writeInBackground(serializeState(latest)).catch((error) => throwStateError(file, error));
   };
   update(next);
-  const found =
-    saved === 'unreadable'
-      ? 'an unreadable file'
-      : previous === undefined
-        ? 'nothing'
-        : isSame
-          ? 'the same oscillator'
-          : 'another oscillator';
+  function describeSaved() {
+    if (saved === 'unreadable') return 'an unreadable file';
+    if (previous === undefined) return 'nothing';
+    return isSame ? 'the same oscillator' : 'another oscillator';
+  }
+  const found = describeSaved();
   return {
     incarnation: incarnation(next.incarnation),
     clock: restoreClock(next, start),

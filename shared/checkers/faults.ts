@@ -467,12 +467,11 @@ function linkOf(
 }
 
 /** The share of the frames that the rule can drop in a row. */
-const lossOf = (rule: LinkRule): number =>
-  rule.does === 'lose' || rule.does === 'corrupt'
-    ? rule.probability
-    : rule.does === 'cut' || rule.does === 'burst'
-      ? 1
-      : 0;
+function lossOf(rule: LinkRule): number {
+  if (rule.does === 'lose' || rule.does === 'corrupt') return rule.probability;
+  if (rule.does === 'cut' || rule.does === 'burst') return 1;
+  return 0;
+}
 
 const losesAmong = (fault: Fault, nodes: readonly NodeId[]): boolean =>
   'rule' in fault && lossOf(fault.rule) > 0 && linkOf(fault.rule, nodes, nodes) !== undefined;

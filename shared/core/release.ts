@@ -5,7 +5,8 @@
 export const release = '0.16.0';
 
 /** Says why a client cannot use a console of this release, if it cannot. A console before 0.15.0 names no release. */
-export const describeOtherRelease = (consoleRelease: string | undefined): string | undefined =>
-  consoleRelease === release
-    ? undefined
-    : `the cluster runs ${consoleRelease === undefined ? 'an earlier Lockstep' : `Lockstep ${consoleRelease}`}, but this is Lockstep ${release}`;
+export function describeOtherRelease(consoleRelease: string | undefined): string | undefined {
+  if (consoleRelease === release) return undefined;
+  const other = consoleRelease === undefined ? 'an earlier Lockstep' : `Lockstep ${consoleRelease}`;
+  return `the cluster runs ${other}, but this is Lockstep ${release}`;
+}

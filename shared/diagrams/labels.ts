@@ -2,14 +2,12 @@
 
 import { sine } from '../core/maths.ts';
 
-const widthOf = (character: string): number =>
-  /[mwMW+−…]/.test(character)
-    ? 1
-    : /[A-Z]/.test(character)
-      ? 0.76
-      : /[ ,.:[\]()iltrf\u00a0]/.test(character)
-        ? 0.42
-        : 0.69;
+function widthOf(character: string): number {
+  if (/[mwMW+−…]/.test(character)) return 1;
+  if (/[A-Z]/.test(character)) return 0.76;
+  if (/[ ,.:[\]()iltrf\u00a0]/.test(character)) return 0.42;
+  return 0.69;
+}
 
 /** Estimates the width of a text. The estimate is large enough for the usual sans-serif fonts, also in bold. */
 export const textWidth = (text: string, fontSize: number): number =>

@@ -162,13 +162,11 @@ function expectClock(node: ScenarioNode | null, offset: Duration, within: Durati
       return { name, found: last && finalOffset(run, last) };
     });
     if (clocks.every(({ found }) => found === undefined)) return [`${node?.name ?? 'every node'} is down`];
-    return clocks.flatMap(({ name, found }) =>
-      found === undefined || Math.abs(found.target - offset) <= within + run.jitter
-        ? []
-        : [
-            clause`${name} ${Math.abs(found.target - found.shown) > within ? 'is moving to' : 'ends at'} ${amount(found.target, 'offset')}`,
-          ],
-    );
+    return clocks.flatMap(({ name, found }) => {
+      if (found === undefined || Math.abs(found.target - offset) <= within + run.jitter) return [];
+      const isMoving = Math.abs(found.target - found.shown) > within;
+      return [clause`${name} ${isMoving ? 'is moving to' : 'ends at'} ${amount(found.target, 'offset')}`];
+    });
   };
   const says = clause`${node === null ? 'every clock' : `the clock of ${node.name}`} ends at ${amount(offset, 'offset')} from true time, within ${formatExact(within)}`;
   const field = { clocks: { [node?.name ?? 'all']: formatExact(offset) }, within: formatExact(within) };

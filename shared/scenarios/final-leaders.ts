@@ -25,7 +25,9 @@ export function describeLeaders(state: ClusterState, scenario: Scenario): string
       groups.length === 1 && followers.length > 1
         ? 'all running members'
         : followers.map(([id]) => names.get(id)).join(', ');
-    return `${subject} ${followers.length === 1 ? 'follows' : 'follow'} ${leader === undefined ? 'nobody' : names.get(leader)}`;
+    const verb = followers.length === 1 ? 'follows' : 'follow';
+    const leaderName = leader === undefined ? 'nobody' : names.get(leader);
+    return `${subject} ${verb} ${leaderName}`;
   });
   return sentences.join('; ') || 'every member is down';
 }

@@ -197,10 +197,9 @@ const algorithmOf = {
 
 function correctionLine({ kind, by, how }: Correction, { wasCorrected }: LineContext): LogLine {
   const manner = how === 'step' ? 'in one step' : 'gradually';
+  const direction = by < 0 ? 'back' : 'forward';
   const change =
-    by === 0
-      ? 'no change is needed'
-      : `moves its clock ${by < 0 ? 'back' : 'forward'} by ${describeDuration(by)}, ${manner}`;
+    by === 0 ? 'no change is needed' : `moves its clock ${direction} by ${describeDuration(by)}, ${manner}`;
   const text = `${wasCorrected ? '' : 'first '}clock correction (${algorithmOf[kind]}): ${change}`;
   return wasCorrected && how === 'slew' ? debug(text) : info(text);
 }

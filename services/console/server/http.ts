@@ -227,15 +227,9 @@ const rejectRateLimited: RequestHandler = (_, response) =>
 /** Express recognises an error handler by its four parameters. */
 const handleError: ErrorRequestHandler = (error: { readonly status?: number }, _request, response, _next) => {
   const status = error.status !== undefined && error.status >= 400 && error.status < 500 ? error.status : 500;
-  fail(
-    response,
-    status,
-    status === 500
-      ? 'internal error in the console'
-      : status === 413
-        ? 'the request is larger than 16 KiB'
-        : 'the request is malformed',
-  );
+  if (status === 500) fail(response, status, 'internal error in the console');
+  else if (status === 413) fail(response, status, 'the request is larger than 16 KiB');
+  else fail(response, status, 'the request is malformed');
 };
 
 /** Returns `fallback` if the parameter is absent, and `undefined` if it is not a whole number. */

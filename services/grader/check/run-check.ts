@@ -128,12 +128,13 @@ function addStartError(
 ): StageResult {
   if (failure.invariant !== 'program.protocol' || failure.steps.some(({ node }) => failure.nodes.includes(node)))
     return { ...result, failure };
+  function messageOf(own: Explanation, quotes: boolean): string {
+    if (cause !== undefined)
+      return `The program cannot start, because ${quotes ? withQuotes(cause) : withoutQuotes(cause)}`;
+    return line !== undefined && quotes ? `${own.message} ${line}` : own.message;
+  }
   function explain(own: Explanation, quotes: boolean): Explanation {
-    const message =
-      cause === undefined
-        ? [own.message, ...(line !== undefined && quotes ? [line] : [])].join(' ')
-        : `The program cannot start, because ${quotes ? withQuotes(cause) : withoutQuotes(cause)}`;
-    return createExplanation(message, hint === undefined ? own.facts : [{ text: hint }], own.advice);
+    return createExplanation(messageOf(own, quotes), hint === undefined ? own.facts : [{ text: hint }], own.advice);
   }
   const secret =
     quotedReason === undefined

@@ -215,8 +215,7 @@ function supplyLibrary(language: Language, folder: string, root: string, files: 
     const isShared = own === undefined && statSync(shared, { throwIfNoEntry: false })?.isFile() === true;
     const fallback = isShared ? shared : join(dockerFolder, 'services', 'starter', source);
     copyFileSync(own === undefined ? fallback : join(root, own), join(folder, name));
-    return index > 0 || isShared
-      ? []
-      : [own === undefined ? `the missing library ${name} was added` : `${own} was used as the library`];
+    if (index > 0 || isShared) return [];
+    return [own === undefined ? `the missing library ${name} was added` : `${own} was used as the library`];
   });
 }

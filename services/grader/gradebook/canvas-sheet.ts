@@ -61,8 +61,11 @@ export function readCanvasSheet(rows: readonly Row[], title: string | undefined,
     // Canvas takes the first two numbers of the name as the user and a submitted file, and shows the report under the
     // name of that file. So the report of a zip file is a zip file.
     nameReport({ name, id, fileIds = new Map() }) {
-      const rank = (file: string): number =>
-        /\.(?:pdf|docx?|odt|png|jpe?g)$/i.test(file) ? 3 : isZipName(file) ? 2 : isLibrary(file) ? 1 : 0;
+      function rank(file: string): number {
+        if (/\.(?:pdf|docx?|odt|png|jpe?g)$/i.test(file)) return 3;
+        if (isZipName(file)) return 2;
+        return isLibrary(file) ? 1 : 0;
+      }
       const [file] = [...fileIds.keys()].toSorted((a, b) => rank(a) - rank(b));
       if (file === undefined) return undefined;
       const stem = `${name.replaceAll('_', '').replace(/^\d*$/, 'group$&')}_${id}_${fileIds.get(file)}_feedback`;

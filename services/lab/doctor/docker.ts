@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { decodeText } from '../../../shared/formats/text.ts';
 import { type DockerResult, runDocker } from '../../common/docker/docker.ts';
-import { errorOf, findEngine } from '../../common/docker/engine.ts';
+import { type Engine, errorOf, findEngine } from '../../common/docker/engine.ts';
 import { describeFileError } from '../../common/files.ts';
 import { dockerFolder } from '../../common/package.ts';
 import { findComposePortProblems, readComposePort } from '../../launcher/ports.ts';
@@ -36,18 +36,26 @@ export async function checkDocker(): Promise<readonly DoctorCheck[]> {
   const compose = runDocker(['compose', 'version', '--short']);
   const isRunning = engine.status === 'running';
   return [
-    ...(isRunning && engine.isPodman
-      ? [check('Engine', 'ok', `Podman ${engine.version}`), checkProvider(compose)]
-      : [
-          isRunning ? checkVersion('Engine', engine.version) : check('Engine', 'warning', engine.advice, engine.error),
-          ...(compose.ok ? checkCompose(compose.output.trim(), isRunning) : [explainMissingCompose()]),
-        ]),
+    ...checkEngineAndCompose(engine, compose),
     ...(fileChecks.length === 0 && compose.ok ? checkEnvSyntax() : fileChecks),
     ...checkOneDrive(dockerFolder),
     ...checkNpmMirror(),
     ...checkCodespace(env),
     ...(isRunning && compose.ok ? await checkComposePorts(env) : []),
   ];
+}
+
+function checkEngineAndCompose(
+  engine: Exclude<Engine, { status: 'not-installed' }>,
+  compose: DockerResult,
+): readonly DoctorCheck[] {
+  const isRunning = engine.status === 'running';
+  if (isRunning && engine.isPodman) return [check('Engine', 'ok', `Podman ${engine.version}`), checkProvider(compose)];
+  const engineCheck = isRunning
+    ? checkVersion('Engine', engine.version)
+    : check('Engine', 'warning', engine.advice, engine.error);
+  if (!compose.ok) return [engineCheck, explainMissingCompose()];
+  return [engineCheck, ...checkCompose(compose.output.trim(), isRunning)];
 }
 
 export function checkVersion(requirement: keyof typeof minVersions, version: string): DoctorCheck {

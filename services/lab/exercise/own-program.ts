@@ -125,14 +125,14 @@ export async function runWithProgram(name: ExerciseName, task: Task, program: Pr
   process.exitCode = ok && writeError === undefined ? exitCodes.success : exitCodes.failed;
 }
 
-const formatProgram = ({ command, build: line, answerMs }: Program, sources: readonly string[]): string =>
-  printable(
-    `${formatCommand([
-      ...(line === undefined ? [] : ['--build', line]),
-      ...(answerMs === undefined ? [] : ['--timeout', `${answerMs}ms`]),
-      ...sources.flatMap((file) => ['--source', file]),
-    ])} ${formatProgramArguments(command)}`.trimStart(),
-  );
+function formatProgram({ command, build: line, answerMs }: Program, sources: readonly string[]): string {
+  const options = [
+    ...(line === undefined ? [] : ['--build', line]),
+    ...(answerMs === undefined ? [] : ['--timeout', `${answerMs}ms`]),
+    ...sources.flatMap((file) => ['--source', file]),
+  ];
+  return printable(`${formatCommand(options)} ${formatProgramArguments(command)}`.trimStart());
+}
 
 async function build({ build: line, cwd }: Program): Promise<void> {
   if (line === undefined) return;

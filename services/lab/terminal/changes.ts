@@ -39,17 +39,12 @@ function verdictChanges(before: StateView | undefined, after: StateView): readon
     ({ rule: invariant, verdict }) =>
       verdict !== (before?.verdicts.find((v) => v.rule === invariant)?.verdict ?? 'holds'),
   );
-  const groups = Map.groupBy(changed, (one) =>
-    one.verdict === 'holds'
-      ? 'hold again'
-      : `${one.verdict}: ${
-          one.cause
-            ? causesOf(one)
-                .map(({ description }) => description)
-                .join('; or ')
-            : one.finding
-        }`,
-  );
+  const groups = Map.groupBy(changed, (one) => {
+    if (one.verdict === 'holds') return 'hold again';
+    if (!one.cause) return `${one.verdict}: ${one.finding}`;
+    const causes = causesOf(one).map(({ description }) => description);
+    return `${one.verdict}: ${causes.join('; or ')}`;
+  });
   return [...groups].flatMap(([summary, verdicts]) =>
     verdicts.length >= minGroupSize
       ? [`${verdicts.length} invariants ${summary}`]

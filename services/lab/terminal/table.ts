@@ -30,20 +30,17 @@ interface Column {
 const formatOptional = (us: number | null, formatter: (d: Duration) => string): string =>
   us === null ? '-' : formatter(us as Duration);
 
+function statusCellOf(node: NodeView, state: StateView): string {
+  if (node.failure !== undefined) return 'program failed';
+  if (!node.up) return node.state;
+  // The ledger's clock is never synchronised, so it has no status to show.
+  if (node.role === 'ledger') return 'ledger';
+  return syncStatusWords[shownStatusOf(node, state)];
+}
+
 const columns: readonly Column[] = [
   { title: 'node', cell: ({ name }) => name },
-  // The ledger's clock is never synchronised.
-  {
-    title: 'status',
-    cell: (node, state) =>
-      node.failure !== undefined
-        ? 'program failed'
-        : !node.up
-          ? node.state
-          : node.role === 'ledger'
-            ? 'ledger'
-            : syncStatusWords[shownStatusOf(node, state)],
-  },
+  { title: 'status', cell: statusCellOf },
   { title: 'follows', cell: ({ name, leader }) => (leader === name ? 'itself' : (leader ?? '-')) },
   { title: 'error', cell: ({ clock }) => formatOptional(clock.errorUs, describeSigned) },
   { title: 'offset', cell: ({ clock }) => formatOptional(clock.offsetFromLeaderUs, describeSigned) },

@@ -109,11 +109,11 @@ export function summariseHeld(verdicts: readonly Verdict[]): string {
   const { held, atRisk } = splitByStanding(verdicts);
   const count = held.length + atRisk.length;
   if (count === 0) return '';
-  const holding =
-    count < verdicts.length
-      ? pluralise(count, 'other invariant holds', 'other invariants hold')
-      : `${count > 1 ? 'All ' : ''}${pluralise(count, 'invariant holds', 'invariants hold')}`;
-  return `${holding}${atRisk.length === 0 ? '' : ` (${pluralise(atRisk.length, 'is', 'are')} at risk)`}.`;
+  const riskNote = atRisk.length === 0 ? '' : ` (${pluralise(atRisk.length, 'is', 'are')} at risk)`;
+  if (count < verdicts.length)
+    return `${pluralise(count, 'other invariant holds', 'other invariants hold')}${riskNote}.`;
+  if (count === 1) return `1 invariant holds${riskNote}.`;
+  return `All ${count} invariants hold${riskNote}.`;
 }
 
 /** For example `kmc is still 480 ms from the clock of master. The correction will take another 9.6 s.` */

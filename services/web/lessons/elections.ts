@@ -227,7 +227,9 @@ export const leaderPauseLesson: Lesson = {
 /** The worst cases assume a ring in ascending order of id. */
 function initiatorsOf({ setup, second, members }: Roles): readonly LessonNode[] {
   const calls = findAlgorithm(setup.election)?.worst?.calls;
-  return calls === 'all' ? members : calls === 'second' ? [second] : members.slice(0, 1);
+  if (calls === 'all') return members;
+  if (calls === 'second') return [second];
+  return members.slice(0, 1);
 }
 const describeStart = (roles: Roles): string =>
   `${initiatorsOf(roles).length === 1 ? `${labelsOf(initiatorsOf(roles))} starts` : 'every node starts'} an election`;

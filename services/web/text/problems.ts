@@ -7,6 +7,12 @@ import { violationTitleOf } from './violation-titles.ts';
 const subjectOf = (problems: readonly Problem[], singular: string, plural: string): string =>
   problems.length === 1 ? `${problems[0]?.of.rule} ${singular}` : `${problems.length} invariants ${plural}`;
 
+function describeVerdict({ verdict }: Problem): string {
+  if (verdict === 'bug') return 'A bug';
+  if (verdict === 'inconclusive') return 'Possibly a bug';
+  return 'Expected after a fault';
+}
+
 /** Names the most serious violation that lasted at the last check. The state is newer than that, so it never says "now". */
 export function describeOngoing(
   problems: readonly Problem[],
@@ -14,8 +20,7 @@ export function describeOngoing(
 ): string {
   const worst = problems.find(({ severity }) => severity === 'bad') ?? problems[0];
   if (worst === undefined) return '';
-  const kind =
-    worst.verdict === 'bug' ? 'A bug' : worst.verdict === 'inconclusive' ? 'Possibly a bug' : 'Expected after a fault';
+  const kind = describeVerdict(worst);
   const age = checkDelayUs > 0 ? ', at the last check' : '';
   const title = violationTitleOf(worst.of.rule);
   return `${kind}${age}: ${title.charAt(0).toLowerCase()}${title.slice(1)}.`;

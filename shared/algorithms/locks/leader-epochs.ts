@@ -33,8 +33,11 @@ type LockInput<M> =
   | { readonly kind: 'suspicion-change'; readonly peer: NodeId };
 
 /** The peer that sent the input, or that the input is about. */
-const peerOf = (input: LockInput<unknown>): NodeId | undefined =>
-  'from' in input ? input.from : 'peer' in input ? input.peer : undefined;
+function peerOf(input: LockInput<unknown>): NodeId | undefined {
+  if ('from' in input) return input.from;
+  if ('peer' in input) return input.peer;
+  return undefined;
+}
 
 export interface LeaderEpochs<S, M> {
   readonly epochState: Epochs<S, M>;

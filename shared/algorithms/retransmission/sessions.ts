@@ -284,8 +284,11 @@ function earliestResendTime<M>({ peers }: Sessions<M>): MonoTime | undefined {
 
 const hasKnown = (session: Pick<Session<never>, 'established' | 'knew'> | undefined): boolean =>
   session !== undefined && (session.established || session.knew);
-const classifyStart = (knew: boolean, wasKnown: boolean): SessionStart =>
-  wasKnown ? 'newcomer' : knew ? 'survivor' : 'first';
+
+function classifyStart(knew: boolean, wasKnown: boolean): SessionStart {
+  if (wasKnown) return 'newcomer';
+  return knew ? 'survivor' : 'first';
+}
 
 const buildHeader = <M>(state: Sessions<M>, session: Session<M>, seq: number): Header => ({
   start: state.incarnation,

@@ -128,8 +128,11 @@ export function trackCountedClocks({ cluster }: Observer, { configured, gammaOf 
 const sortedOffsets = (clocks: readonly Voter[]): readonly Duration[] =>
   clocks.map(({ offset }) => offset).toSorted((a, b) => a - b);
 
-const computeResult = (rule: Average, sorted: readonly Duration[]): Duration =>
-  rule === 'median' ? microseconds(median(sorted)) : mean(rule === 'trimmed' ? sorted.slice(1, -1) : sorted);
+function computeResult(rule: Average, sorted: readonly Duration[]): Duration {
+  if (rule === 'median') return microseconds(median(sorted));
+  if (rule === 'trimmed') return mean(sorted.slice(1, -1));
+  return mean(sorted);
+}
 
 function largestGroups(sorted: readonly Duration[], limit: number): readonly (readonly Duration[])[] {
   const groups = sorted.map((low, i) => sorted.slice(i).filter((offset) => offset - low <= limit));

@@ -39,12 +39,11 @@ export function summariseAverage({ checked, violations, fallbacks = 0 }: Tally, 
   return `${pluralise(checked, 'round was', 'rounds were')} checked${outcome}${note}`;
 }
 
-const summarise = (invariant: TalliedInvariant, tally: Tally, configured: Average): string =>
-  invariant === 'berkeley.average'
-    ? summariseAverage(tally, configured)
-    : invariant === 'clock.monotonic'
-      ? summariseMonotonic(tally)
-      : summariseBound(invariant, tally);
+function summarise(invariant: TalliedInvariant, tally: Tally, configured: Average): string {
+  if (invariant === 'berkeley.average') return summariseAverage(tally, configured);
+  if (invariant === 'clock.monotonic') return summariseMonotonic(tally);
+  return summariseBound(invariant, tally);
+}
 
 const addTallies = (a: Tally, b: Tally): Tally => ({
   checked: a.checked + b.checked,

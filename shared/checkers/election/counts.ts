@@ -135,9 +135,10 @@ export function verdictOnSeries({ elections, delivered, worst, worstIndex, isCut
   const ending = isCutShort && { isCutShort };
   if (elections === 1) return { ...worst, ...ending };
   const summary = `${elections} elections delivered ${delivered.join(' + ')}${elections > maxListed ? ' + …' : ''} messages`;
-  const finding = worst.isViolated
-    ? `in election ${worstIndex}, ${worst.finding}`
-    : `${summary}, ${isCutShort ? 'but not every election finished before its run ended' : 'as the formula predicts for each'}`;
+  const comparison = isCutShort
+    ? 'but not every election finished before its run ended'
+    : 'as the formula predicts for each';
+  const finding = worst.isViolated ? `in election ${worstIndex}, ${worst.finding}` : `${summary}, ${comparison}`;
   const facts = { finding, ...(worst.isViolated ? { summary } : dataOf(finding)) };
   return { ...verdictOf({ ...worst, ...facts }), ...ending, elections };
 }
@@ -147,11 +148,9 @@ const describeMismatch = (what: Text, n: number, limits: Limits, runs: number): 
     ? []
     : [clause`${what}: ${n}, expected ${formatLimits(limits, runs)}`];
 
-const formatLimits = ({ least, most }: Limits, runs: number): string =>
-  least === most
-    ? `${least * runs}`
-    : most === Number.POSITIVE_INFINITY
-      ? `at least ${least * runs}`
-      : least === 0
-        ? `at most ${most * runs}`
-        : `${least * runs} to ${most * runs}`;
+function formatLimits({ least, most }: Limits, runs: number): string {
+  if (least === most) return `${least * runs}`;
+  if (most === Number.POSITIVE_INFINITY) return `at least ${least * runs}`;
+  if (least === 0) return `at most ${most * runs}`;
+  return `${least * runs} to ${most * runs}`;
+}

@@ -114,12 +114,13 @@ export function checkBypass({ descriptor, observer, cluster, waitingOf, listWait
         }
       },
     },
-    verdicts: (at: TrueTime) =>
-      findings.verdicts(
-        at,
-        entered,
-        `while a node waited, ${largest === 0 ? 'no other node entered' : `all other nodes together entered at most ${formatTimes(largest)}`}${limit() < Number.POSITIVE_INFINITY ? ` (bounded bypass allows ${limit()} after the request is known)` : ''}`,
-      ),
+    verdicts(at: TrueTime) {
+      const others =
+        largest === 0 ? 'no other node entered' : `all other nodes together entered at most ${formatTimes(largest)}`;
+      const allowance =
+        limit() < Number.POSITIVE_INFINITY ? ` (bounded bypass allows ${limit()} after the request is known)` : '';
+      return findings.verdicts(at, entered, `while a node waited, ${others}${allowance}`);
+    },
     /** The maximum and mean number of entries by other nodes during one wait. */
     figures: () => ({ largest, mean: entered === 0 ? 0 : sum / entered }),
   };

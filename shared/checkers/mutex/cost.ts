@@ -42,10 +42,11 @@ export function checkMessageCost(run: LockRun, tokens: TokenTracker | undefined)
       const limits = formatRange(least, most);
       const isOutside = !each && (mean < least || mean > most * requestsPerEntry);
       const description = `the mean message cost is ${round(mean)}, expected ${limits}`;
-      const describeExpected = (): string =>
-        descriptor.basis === 'coordinator' && exactly?.[0] === 0
-          ? `expected ${exactly.at(-1)}, or 0 if the coordinator itself enters`
-          : `expected ${exactly?.join(' or ') ?? limits} ${each ? 'each' : 'on average'}`;
+      function describeExpected(): string {
+        if (descriptor.basis === 'coordinator' && exactly?.[0] === 0)
+          return `expected ${exactly.at(-1)}, or 0 if the coordinator itself enters`;
+        return `expected ${exactly?.join(' or ') ?? limits} ${each ? 'each' : 'on average'}`;
+      }
       const range = Number.isFinite(most) ? describeExpected() : 'no upper limit';
       const expected = `${descriptor.topology === 'tree' ? `${tree} tree, ` : ''}${range}`;
       const skippedNote =

@@ -44,7 +44,9 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
   function trackTransit(event: EventOf<'message.sent' | 'message.received'>): void {
     const isSent = event.kind === 'message.sent';
     const isGrant = isLease(event.message.kind);
-    const holder = isSent ? (isGrant ? event.to : event.node) : isGrant ? event.node : event.from;
+    const sender = isSent ? event.node : event.from;
+    const receiver = isSent ? event.to : event.node;
+    const holder = isGrant ? receiver : sender;
     const slowest = Math.max(transits.get(holder)?.slowest ?? 0, isSent ? 0 : event.delayUs);
     transits.set(holder, { slowest, sentAt: isSent ? event.trueUs : undefined });
     if (isSent && isGrant) recordLease(holder, event.trueUs);

@@ -49,8 +49,12 @@ function describeMeasured(us: number, isExact: boolean): string {
 }
 
 /** An offset or a correction: `+3.42 ms`, `-350.0 ms`, `+25 min`. A value that rounds to zero has no sign. */
-export const describeSigned = (us: number, isExact = false): string =>
-  `${Math.abs(us) < (isExact ? 0.5 : 5) ? '' : us < 0 ? '-' : '+'}${describeMeasured(us, isExact)}`;
+export function describeSigned(us: number, isExact = false): string {
+  const size = describeMeasured(us, isExact);
+  const roundsToZero = Math.abs(us) < (isExact ? 0.5 : 5);
+  if (roundsToZero) return size;
+  return us < 0 ? `-${size}` : `+${size}`;
+}
 
 /** An error bound: `±0.85 ms`. */
 export const describeBound = (us: number, isExact = false): string => `±${describeMeasured(us, isExact)}`;

@@ -194,7 +194,10 @@ export class NodeStream {
     this.#skipsUntilUs = Math.max(this.#skipsUntilUs, until, from) as TrueTime;
     if (this.#state === 'delivering') this.#state = 'skipping';
     if (missing !== undefined) {
-      const why = `${missing === 1 ? 'one event' : `${missing} events`} of ${node.name} ${missing === 1 ? 'was' : 'were'} never received`;
+      const why =
+        missing === 1
+          ? `one event of ${node.name} was never received`
+          : `${missing} events of ${node.name} were never received`;
       this.#listener.onMissed(node, 'complete-history', why, trueUs, this.#skipsUntilUs);
     } else if (!isAtBeginning) {
       const why = `the first events of ${node.name} were never received`;

@@ -34,9 +34,8 @@ export function describeSetup(
 export function describeRule(name: string | undefined, mode?: string): string {
   if (name === 'program') return 'Your own program does this.';
   const rule = findAlgorithm(name)?.rule;
-  return name === undefined || rule === undefined
-    ? ''
-    : `${titleOf(name)}${mode === 'safe' ? ' with majority voting' : ''}: ${rule}`;
+  if (name === undefined || rule === undefined) return '';
+  return `${titleOf(name)}${mode === 'safe' ? ' with majority voting' : ''}: ${rule}`;
 }
 
 /** Whether a lock passes a token. */

@@ -49,9 +49,8 @@ function describeLinkFault(fault: LinkFault<string>, untimed: string): Text {
 
 function describePartition({ sides: [first = [], ...others], oneWay = false }: Partition<string>): string {
   const rest = others.map(listNodes).join(', and from ');
-  return oneWay
-    ? `traffic from ${listNodes(first)} to ${rest} is cut`
-    : `${listNodes(first)} ${first.length === 1 ? 'is' : 'are'} cut off from ${rest}`;
+  if (oneWay) return `traffic from ${listNodes(first)} to ${rest} is cut`;
+  return `${listNodes(first)} ${first.length === 1 ? 'is' : 'are'} cut off from ${rest}`;
 }
 
 function describeShaping(fault: Exclude<ShapingFault<string>, { verb: 'hold' }>): string {
@@ -94,9 +93,9 @@ const effects = {
 
 function describeTraffic({ links, message, nth }: Pick<ShapingFault<string>, 'links' | 'message' | 'nth'>): string {
   if (message === undefined) return `traffic ${describeLinks(links)}`;
-  return nth === undefined
-    ? `every ${message} ${describeLinks(links)}`
-    : `${nth === 1 ? 'the next' : `number ${nth} of the next`} ${message} ${describeLinks(links)}`;
+  if (nth === undefined) return `every ${message} ${describeLinks(links)}`;
+  if (nth === 1) return `the next ${message} ${describeLinks(links)}`;
+  return `number ${nth} of the next ${message} ${describeLinks(links)}`;
 }
 
 function describeLinks({ from, to, both = false }: LinkEnds<string>): string {

@@ -102,10 +102,11 @@ export function parseLinkFaultArguments(
     side === 'all' || (side.toLowerCase() === 'all' && names.node(side) === undefined);
   const named = texts.flatMap((side) => (isAll(side) ? [] : side.split(',')));
   const unknown = named.find((name) => names.node(name) === undefined);
-  if (unknown !== undefined)
-    return unknown === ''
-      ? usageError
-      : parseFailure(`there is no node ${unknown}${names.nodes ? `: use one of ${names.nodes.join(', ')}` : ''}`);
+  if (unknown === '') return usageError;
+  if (unknown !== undefined) {
+    const advice = names.nodes ? `: use one of ${names.nodes.join(', ')}` : '';
+    return parseFailure(`there is no node ${unknown}${advice}`);
+  }
   const found = named.map(names.node);
   const duplicate = found.find((name, i) => found.indexOf(name) !== i);
   if (duplicate !== undefined) return parseFailure(`${duplicate} is named twice`);
@@ -150,11 +151,11 @@ function parseShapingFault(
         : { ok: true, fault: { verb: commandName, ...common, lasts: filter.lasts } };
     case 'delay': {
       const delay = parseDelay(value);
-      return delay === undefined
-        ? parseFailure(
-            `${value} is not a valid delay${durationHint(...value.split(':').slice(1, /^pareto/i.test(value) ? 2 : undefined))}: ${usage.delay}`,
-          )
-        : { ok: true, fault: { verb: commandName, ...common, delay } };
+      if (delay !== undefined) return { ok: true, fault: { verb: commandName, ...common, delay } };
+      // Of the parameters of a Pareto delay, only the first is a duration.
+      const parameters = value.split(':').slice(1);
+      const durations = /^pareto/i.test(value) ? parameters.slice(0, 1) : parameters;
+      return parseFailure(`${value} is not a valid delay${durationHint(...durations)}: ${usage.delay}`);
     }
     case 'burst': {
       const begins = parseProbability(value);

@@ -156,13 +156,14 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
           'bad',
           `${g.does('start')} to lie about the time by ${g.formatSigned(e.by)}, to ${g.listNodes(e.to) || 'all nodes'}`,
         ),
-  'link.shaped': (e, g) =>
-    e.verb === 'heal'
-      ? say('good', `${g.does('get')} normal links again`)
-      : say(
-          'warn',
-          `${g.does('get')} the fault "${`${e.verb} ${e.how}`.trim()}" on the links to ${e.to.length === 0 ? 'all nodes' : g.listNodes(e.to)}`,
-        ),
+  'link.shaped': (e, g) => {
+    if (e.verb === 'heal') return say('good', `${g.does('get')} normal links again`);
+    const fault = `${e.verb} ${e.how}`.trim();
+    return say(
+      'warn',
+      `${g.does('get')} the fault "${fault}" on the links to ${e.to.length === 0 ? 'all nodes' : g.listNodes(e.to)}`,
+    );
+  },
   'command.result': (e, g) =>
     e.ok === false
       ? say('bad', `${e.verb} ${g.nameOf(e.node)}: refused`, { reason: e.error })

@@ -57,13 +57,10 @@ export function readEvent(value: unknown, { node, cluster, wallUs }: EventOrigin
   const read = parseEvent(value);
   if (!read.ok) return read;
   const { kind, node: eventNode } = read.event;
+  if (eventNode !== node) return { ok: false, kind, why: `the event belongs to node ${eventNode}` };
   const tooLarge = findImplausibleNumber(read.event, maxPlausibleNumber(wallUs));
-  const why =
-    eventNode !== node
-      ? `the event belongs to node ${eventNode}`
-      : tooLarge !== undefined
-        ? `the number ${tooLarge} is implausibly large`
-        : findIdentityError(events[kind], read.event, cluster);
+  if (tooLarge !== undefined) return { ok: false, kind, why: `the number ${tooLarge} is implausibly large` };
+  const why = findIdentityError(events[kind], read.event, cluster);
   return why === undefined ? read : { ok: false, kind, why };
 }
 

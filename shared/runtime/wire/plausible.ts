@@ -28,10 +28,12 @@ const deviceKinds: readonly string[] = ['cristian.request', 'node.leader'];
 const ledgerKinds: readonly string[] = ['ledger.accepted', 'ledger.refused'];
 
 /** Whether a node of this role may send messages of this kind. */
-export const maySend = (role: 'member' | 'device' | 'ledger' | undefined, kind: string): boolean =>
-  role === 'member'
-    ? !ledgerKinds.includes(kind)
-    : (role === 'device' ? deviceKinds : role === 'ledger' ? ledgerKinds : []).includes(kind);
+export function maySend(role: 'member' | 'device' | 'ledger' | undefined, kind: string): boolean {
+  if (role === 'member') return !ledgerKinds.includes(kind);
+  if (role === 'device') return deviceKinds.includes(kind);
+  if (role === 'ledger') return ledgerKinds.includes(kind);
+  return false;
+}
 
 /**
  * The earliest wall-clock time that is assumed. A host whose clock was never set shows 1970, but it must accept

@@ -24,9 +24,8 @@ export function quote(value: unknown): string {
   if (value === undefined || value === null) return 'nothing';
   if (Array.isArray(value)) return value.length === 0 ? 'an empty list' : 'a list';
   if (typeof value === 'object') return isMapping(value) ? 'a mapping (key: value)' : 'a tagged value';
-  return typeof value === 'string'
-    ? JSON.stringify(value.length > 100 ? `${value.slice(0, 100)}...` : value)
-    : String(value);
+  if (typeof value !== 'string') return String(value);
+  return JSON.stringify(value.length > 100 ? `${value.slice(0, 100)}...` : value);
 }
 
 export const mismatch = (found: unknown, expected: string, hint = ''): string =>
@@ -92,10 +91,14 @@ export const rate = (min: number, max: number): z.ZodType<Ppm> =>
     commaHint,
   );
 
+const onWords = ['on', 'true', 'yes'];
 const offWords = ['off', 'false', 'no'];
-export const onOrOff = scalar('on or off (also true or false)', { enum: [true, false, 'on', 'off'] }, (text) =>
-  ['on', 'true', 'yes'].includes(foldName(text)) ? true : offWords.includes(foldName(text)) ? false : undefined,
-);
+export const onOrOff = scalar('on or off (also true or false)', { enum: [true, false, 'on', 'off'] }, (text) => {
+  const word = foldName(text);
+  if (onWords.includes(word)) return true;
+  if (offWords.includes(word)) return false;
+  return undefined;
+});
 export const isOff = (text: string): boolean => [...offWords, 'none'].includes(foldName(text));
 
 /** About 114 years. A clock that is wrong by this much can still be represented exactly in microseconds. */

@@ -65,8 +65,11 @@ export function describeAction(action: ProgramAction): string {
       return `report ${JSON.stringify(action.timestamp)}`;
     case 'enter':
       return 'enter';
-    case 'leader':
-      return `follow ${action.id === null ? 'nobody' : nameOf(action.id)}${typeof action.term === 'number' ? ` in term ${action.term}` : ''}`;
+    case 'leader': {
+      const leader = action.id === null ? 'nobody' : nameOf(action.id);
+      const term = typeof action.term === 'number' ? ` in term ${action.term}` : '';
+      return `follow ${leader}${term}`;
+    }
     case 'adjust':
       return `adjust by ${formatSeconds(action.by)}${typeof action.bound === 'number' ? `, bound ${formatSeconds(action.bound)}` : ''}`;
   }
@@ -74,7 +77,8 @@ export function describeAction(action: ProgramAction): string {
 
 function describeLoss(loss: Loss | undefined, receivers: readonly string[]): string {
   if (loss === undefined) return '';
-  return loss === 'lost' ? ' [lost]' : ` [lost: ${receivers.join(', ')} ${receivers.length === 1 ? 'is' : 'are'} down]`;
+  if (loss === 'lost') return ' [lost]';
+  return ` [lost: ${receivers.join(', ')} ${receivers.length === 1 ? 'is' : 'are'} down]`;
 }
 
 /**

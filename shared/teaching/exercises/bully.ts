@@ -167,11 +167,12 @@ function explainCrash(election: Election, { history }: Outcome): readonly string
   const crashed = eventsOf(history, 'node.stopped').map(({ node }) => node);
   const waiting = listRestarts(history);
   if (crashed.length === 0) return [];
+  const crashes = crashed.map((id) => `Process ${nameOf(id)} answers OK, and then crashes.`);
+  if (waiting.length === 0) return [...crashes, 'A higher process is still running, so the election goes on.'];
+  const verb = waiting.length === 1 ? 'starts' : 'start';
   return [
-    ...crashed.map((id) => `Process ${nameOf(id)} answers OK, and then crashes.`),
-    waiting.length === 0
-      ? 'A higher process is still running, so the election goes on.'
-      : `No COORDINATOR arrives, so ${formatAll(waiting.map(nameOf))} ${waiting.length === 1 ? 'starts' : 'start'} again after a timeout. The counts include both elections.`,
+    ...crashes,
+    `No COORDINATOR arrives, so ${formatAll(waiting.map(nameOf))} ${verb} again after a timeout. The counts include both elections.`,
   ];
 }
 

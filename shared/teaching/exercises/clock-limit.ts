@@ -74,30 +74,38 @@ function findNextLimit(clocks: readonly Reading[], limit: Duration): Duration {
   return differences.toSorted((a, b) => a - b).find(isDecisive) ?? spreadOf(clocks);
 }
 
+/** Says which clocks count towards the average, and why. */
+function explainSelection(
+  kept: readonly Reading[],
+  leftOut: readonly Reading[],
+  { between, fromMaster }: Limit,
+  units: Units,
+): readonly string[] {
+  const apart = `at most ${units.length(spreadOf(kept))} apart, and the limit is ${units.length(between)}`;
+  if (leftOut.length === 0) {
+    if (fromMaster === undefined) return [`The clocks are ${apart}, so none is left out.`];
+    return [`All clocks are within ${units.length(fromMaster)} of the master's clock, so none is left out.`];
+  }
+  const selection =
+    fromMaster === undefined
+      ? `The largest set of clocks that agree is ${namesOf(kept)}: they are ${apart}.`
+      : `${namesOf(kept)} are within ${units.length(fromMaster)} of the master's clock.`;
+  const verb = leftOut.length === 1 ? 'is' : 'are';
+  return [selection, `${namesOf(leftOut)} ${verb} left out of the average, but still adjusted.`];
+}
+
 /** The sentences that go before and after the average. `reading` formats an offset from the master as a time. */
 export function explainLimit(
   clocks: readonly Reading[],
-  { between: limit, fromMaster }: Limit,
+  limit: Limit,
   reading: (offset: number) => string,
   units: Units,
 ): { readonly before: readonly string[]; readonly after: readonly string[] } {
-  const kept = agreeingClocks(clocks, limit);
-  const near = clocksNearMaster(clocks, limit);
+  const { between, fromMaster } = limit;
+  const kept = agreeingClocks(clocks, between);
+  const near = clocksNearMaster(clocks, between);
   const leftOut = clocks.filter((clock) => !kept.includes(clock));
-  const apart = `at most ${units.length(spreadOf(kept))} apart, and the limit is ${units.length(limit)}`;
-  const before =
-    leftOut.length === 0
-      ? [
-          fromMaster === undefined
-            ? `The clocks are ${apart}, so none is left out.`
-            : `All clocks are within ${units.length(fromMaster)} of the master's clock, so none is left out.`,
-        ]
-      : [
-          fromMaster === undefined
-            ? `The largest set of clocks that agree is ${namesOf(kept)}: they are ${apart}.`
-            : `${namesOf(kept)} are within ${units.length(fromMaster)} of the master's clock.`,
-          `${namesOf(leftOut)} ${leftOut.length === 1 ? 'is' : 'are'} left out of the average, but still adjusted.`,
-        ];
+  const before = explainSelection(kept, leftOut, limit, units);
   if (fromMaster !== undefined || near.length === 1 || namesOf(near) === namesOf(kept)) return { before, after: [] };
   const other = mean(offsetsOf(near));
   const after = [

@@ -30,11 +30,8 @@ const formatSeconds = (us: number): string => `${formatDecimal(clean(us / 1e6))}
 function formatSpan(us: number): string {
   if (us > 0 && us < 1_000) return us < 1 ? `${formatRate(us * 1e3)} ns` : `${formatRate(us)} µs`;
   const rounded = clean(shorten(us / 1e6) * 1e6);
-  return us >= 60e6
-    ? formatLength(Math.round(rounded))
-    : us < 1e6
-      ? `${formatRate(us / 1e3)} ms`
-      : `${formatRate(us / 1e6)} s`;
+  if (us >= 60e6) return formatLength(Math.round(rounded));
+  return us < 1e6 ? `${formatRate(us / 1e3)} ms` : `${formatRate(us / 1e6)} s`;
 }
 
 const describeSpan = (us: number): string => `${formatSpan(us)}${signOf(us) === '=' ? '' : ' (rounded)'}`;
@@ -52,7 +49,8 @@ function findExtremes(rates: readonly Rate[]): { readonly fast: number; readonly
 }
 
 function explainRate({ text, drift, isBound, ticks }: Rate, nominal: number | undefined): string {
-  const value = `${isBound ? '±' : drift > 0 ? '+' : ''}${formatRate(drift)}`;
+  const plus = drift > 0 ? '+' : '';
+  const value = `${isBound ? '±' : plus}${formatRate(drift)}`;
   if (ticks !== undefined) return `(${ticks} - ${nominal}) / ${nominal} ${signOf(drift)} ${value}`;
   return drift === 0 ? '0' : `${text} ${signOf(drift)} ${value}`;
 }

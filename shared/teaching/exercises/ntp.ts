@@ -166,8 +166,10 @@ function toJson({ adjustment, delay, accuracy }: Estimate, { decimals }: NtpQues
   };
 }
 
-const describeClient = (adjustment: bigint, { length }: Format): string =>
-  `${adjustment === 0n ? 'equal to' : `${length(adjustment)} ${adjustment < 0 ? 'ahead of' : 'behind'}`} the server's`;
+function describeClient(adjustment: bigint, { length }: Format): string {
+  if (adjustment === 0n) return "equal to the server's";
+  return `${length(adjustment)} ${adjustment < 0 ? 'ahead of' : 'behind'} the server's`;
+}
 
 /**
  * Each message limits the offset from one side, so the best request and the best reply may belong to different

@@ -47,11 +47,11 @@ export function formatAnswers({ history }: Outcome, nameOf: Namer): readonly str
       ({ node, from, message }) => `${[node, from, 'number' in message && message.number]}`,
     ),
   );
-  return eventsOf(history, 'message.sent').flatMap(({ node, to, message }) =>
-    message.kind === 'bully.election'
-      ? `Message from process ${nameOf(to)} to ${nameOf(node)} is ${answered.has(`${[node, to, message.number]}`) ? 'OK' : 'NIL'}`
-      : [],
-  );
+  return eventsOf(history, 'message.sent').flatMap(({ node, to, message }) => {
+    if (message.kind !== 'bully.election') return [];
+    const answer = answered.has(`${[node, to, message.number]}`) ? 'OK' : 'NIL';
+    return [`Message from process ${nameOf(to)} to ${nameOf(node)} is ${answer}`];
+  });
 }
 
 export const formatRecovery = (

@@ -120,10 +120,10 @@ async function runAndReport(scenario: Scenario, output: Output | undefined, flag
         const isWhole = endedAfter === undefined;
         const run = isWhole ? playback.run : cutRun(playback.run, endedAfter);
         const result = started.result(run, isWhole);
+        const ending = endless === undefined ? 'interrupted' : 'stopped';
         const writeError = isWhole
           ? writer?.save(run, result, { runtime: on, seed }, task)
-          : writer &&
-            `${flags.history} was not written, because the run was ${endless === undefined ? 'interrupted' : 'stopped'}`;
+          : writer && `${flags.history} was not written, because the run was ${ending}`;
         if (programError !== undefined)
           throw new Failure([programError, ...(writeError === undefined ? [] : [writeError])].join('\n'));
         const lines = json ? [] : started.lines(run, result, declinedSwitches);

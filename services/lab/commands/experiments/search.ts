@@ -133,19 +133,8 @@ export function registerSearch(program: Command): void {
       );
       const { states, complete, violation, timelines } = outcome;
       for (const line of unusedOptionWarnings(command, [name], optionScopes)) console.error(line);
-      const lines =
-        stop !== undefined
-          ? [
-              `Partial result: ${stop.cause} after ${states} states. A counterexample may exist, with ${pluralise(stop.depth, 'step')} or more.`,
-            ]
-          : violation === null
-            ? [`${states} states, ${complete ? 'no violation found' : 'search incomplete: raise --states'}`]
-            : [
-                `${violation.rule} is violated after ${pluralise(violation.steps.length, 'step')}, found in ${states} states:`,
-                ...violation.steps.map((step, i) => `${`${i + 1}`.padStart(3)}. ${step}`),
-              ];
       // Print the result first, because writing the scenario can fail.
-      if (flags.json !== true) console.log(lines.join('\n'));
+      if (flags.json !== true) console.log(describeOutcome(outcome, stop).join('\n'));
       if (stop?.cause === 'out of memory') console.error(memoryAdvice);
       if (flags.scenario !== undefined && violation !== null)
         writeScenario(flags.scenario, name, flags, violation.rule, timelines);
@@ -155,13 +144,26 @@ export function registerSearch(program: Command): void {
         );
       if (flags.json === true)
         console.log(JSON.stringify({ states, complete, violation, ...(stop && { partial: true }) }));
-      process.exitCode =
-        stop?.cause === 'interrupted'
-          ? exitCodes.interrupted
-          : violation === null && complete
-            ? exitCodes.success
-            : exitCodes.failed;
+      process.exitCode = exitCodeOf(outcome, stop);
     });
+}
+
+function describeOutcome({ states, complete, violation }: SearchOutcome, stop: Stop | undefined): readonly string[] {
+  if (stop !== undefined)
+    return [
+      `Partial result: ${stop.cause} after ${states} states. A counterexample may exist, with ${pluralise(stop.depth, 'step')} or more.`,
+    ];
+  if (violation === null)
+    return [`${states} states, ${complete ? 'no violation found' : 'search incomplete: raise --states'}`];
+  return [
+    `${violation.rule} is violated after ${pluralise(violation.steps.length, 'step')}, found in ${states} states:`,
+    ...violation.steps.map((step, i) => `${`${i + 1}`.padStart(3)}. ${step}`),
+  ];
+}
+
+function exitCodeOf({ complete, violation }: SearchOutcome, stop: Stop | undefined): number {
+  if (stop?.cause === 'interrupted') return exitCodes.interrupted;
+  return violation === null && complete ? exitCodes.success : exitCodes.failed;
 }
 
 /** The options that apply only to some algorithms. */

@@ -59,12 +59,8 @@ export async function simulateRuns<S extends Simulation, Measured extends { read
   const finishedRuns = sumOf(results, (batch) => batch.runs);
   const shown = finishedRuns > 0 ? results.filter((batch) => batch.runs > 0) : results.slice(0, 1);
   const measured = shown.length === 0 ? undefined : combine(shown);
-  const note =
-    finishedRuns > 0
-      ? ''
-      : measured === undefined
-        ? ' Nothing was measured.'
-        : ' The figures cover the start of one run.';
+  const caveat = measured === undefined ? ' Nothing was measured.' : ' The figures cover the start of one run.';
+  const note = finishedRuns > 0 ? '' : caveat;
   const lines = [
     `Partial result: interrupted after ${finishedRuns} of ${runs}.${note}`,
     ...(measured === undefined ? [] : format(measured)),

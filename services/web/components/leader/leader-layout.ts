@@ -27,7 +27,7 @@ export function sortSide(side: readonly NodeView[]): readonly NodeView[] {
 export function describeLeaders(leaders: readonly NodeView[]): string {
   const names = formatAll(leaders.map(({ name }) => name));
   if (leaders.length === 0) return 'There is no leader';
-  return leaders.length === 1
-    ? `${names} is the leader`
-    : `${leaders.length === 2 ? 'Two' : leaders.length} leaders: ${names}`;
+  if (leaders.length === 1) return `${names} is the leader`;
+  if (leaders.length === 2) return `Two leaders: ${names}`;
+  return `${leaders.length} leaders: ${names}`;
 }

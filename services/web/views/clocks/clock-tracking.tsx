@@ -184,10 +184,9 @@ function RatesFigure({ rates }: { readonly rates: Rates | undefined }) {
   const halfRange = Math.max(5, 0.6 * (max - min));
   const ends = [middle - halfRange, middle + halfRange] as const;
   const truth = rates.true.at(-1)?.[1];
-  const rateChanges =
-    rates.breakpointsS.length === 0
-      ? ''
-      : ` The fit detected a rate change ${rates.breakpointsS.length === 1 ? 'once' : `${rates.breakpointsS.length} times`}.`;
+  const changeCount = rates.breakpointsS.length;
+  const howOften = changeCount === 1 ? 'once' : `${changeCount} times`;
+  const rateChanges = changeCount === 0 ? '' : ` The fit detected a rate change ${howOften}.`;
   const caption = `Estimate: the leader’s oscillator ${describeGain(newest[1])} relative to this one.${truth === undefined ? '' : ` It actually ${describeGain(truth)}.`}${rateChanges}`;
   return (
     <Figure

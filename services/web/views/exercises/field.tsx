@@ -21,14 +21,19 @@ interface Props {
 
 type NoteProps = Pick<Props, 'field' | 'mistake' | 'reading' | 'remarks' | 'isBusy'> & { readonly id: string };
 
+function classOfNote({ mistake, remarks, reading }: NoteProps): string {
+  if (mistake !== undefined) return 'mistake';
+  if (remarks.length > 0) return 'remark';
+  return reading ? 'field-reading' : 'soft';
+}
+
 /** The last note keeps its place until the next is known. Otherwise the fields would jump at each key. */
 function Note(props: NoteProps) {
   const last = useRef(props);
   if (!props.isBusy) last.current = props;
   const { id, field, mistake, reading, remarks } = last.current;
-  const kind = mistake !== undefined ? 'mistake' : remarks.length > 0 ? 'remark' : reading ? 'field-reading' : 'soft';
   return (
-    <p id={id} class={kind} aria-live="polite" aria-busy={props.isBusy}>
+    <p id={id} class={classOfNote(last.current)} aria-live="polite" aria-busy={props.isBusy}>
       {mistake ?? ([reading, ...remarks].filter(Boolean).join('\n') || field.hint)}
     </p>
   );

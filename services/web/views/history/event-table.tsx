@@ -25,10 +25,18 @@ const remarks: Readonly<Record<string, string>> = {
   'ledger.write': '. A WRITE either reads the value, or stores the next.',
 };
 
+function describeOutcome({ outcome, delayUs }: Message): string {
+  if (outcome === 'received') return `arrived after ${formatTimeSpan(delayUs)}`;
+  if (outcome === 'flying') return 'not arrived yet';
+  return outcome;
+}
+
 const formatters = {
   event: (event: ConsoleEvent): string => (toLogSentence(event, nameOf) ?? toWebSentence(event, nameOf))?.text ?? '',
-  message: ({ kind, from, to, delayUs, outcome }: Message): string =>
-    `${nameOf(from)} sent ${messageNameOf(kind)} to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome === 'flying' ? 'not arrived yet' : outcome}${remarks[kind] ?? ''}`,
+  message(message: Message): string {
+    const { kind, from, to } = message;
+    return `${nameOf(from)} sent ${messageNameOf(kind)} to ${nameOf(to)}, ${describeOutcome(message)}${remarks[kind] ?? ''}`;
+  },
 };
 
 /** Rows are rebuilt whenever the playhead moves, so they are compared by key. */

@@ -62,10 +62,15 @@ export function SaveHistory({ findEpisode }: { readonly findEpisode: () => Episo
 }
 
 /** Without an episode, the picture is the graph of the offsets. A diagram of all messages would be a wall of arrows. */
-function savePicture(episode: Episode | undefined): string {
+function drawPictures(episode: Episode | undefined): readonly (string | undefined)[] {
   const run = capturePageRun();
-  const [svg, ...others] =
-    run === undefined ? [] : episode ? drawEpisode(episode, run).map((one) => one.svg) : [drawOffsets(run)?.svg];
+  if (run === undefined) return [];
+  if (episode === undefined) return [drawOffsets(run)?.svg];
+  return drawEpisode(episode, run).map(({ svg }) => svg);
+}
+
+function savePicture(episode: Episode | undefined): string {
+  const [svg, ...others] = drawPictures(episode);
   if (svg === undefined) throw new Error('there is no picture yet');
   download(svg, `${episode ? `${episode.kind}-${episode.id}` : 'offsets'}.svg`, formats.svg.mediaType);
   if (episode === undefined) return 'Saved the graph of the offsets. Open an episode to save its own picture.';

@@ -89,9 +89,10 @@ function LockPictures({ state, algorithm, shown, nowUs }: LockProps) {
   const switchUs = store.journal.switchedUs('mutex', nowUs);
   const lock = store.shown.value?.mutex ?? undefined;
   const { subject } = scene;
+  const untilUs = scene.isPresent ? scene.atUs : nowUs;
   const entry =
     kept === undefined && subject !== undefined && subject.requestUs >= switchUs
-      ? cutEntry(sourceOf(store), algorithm ?? '', subject, scene.entries, scene.isPresent ? scene.atUs : nowUs)
+      ? cutEntry(sourceOf(store), algorithm ?? '', subject, scene.entries, untilUs)
       : undefined;
   const drawn = kept ?? entry;
   const members = state.nodes.filter(({ role }) => role === 'member');

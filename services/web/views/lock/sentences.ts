@@ -19,8 +19,10 @@ const namesOf = (entries: readonly Entry[], nameOf: NameOf): readonly string[] =
 export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: NameOf, grantee?: string): string {
   const isPast = !isPresent;
   const holders = describeHolders(namesOf(inside, nameOf), { isPast, grantee });
-  const nobody = inside.length > 0 ? 'nobody else' : 'nobody';
-  return inside.length > 1 ? holders : `${holders}; ${describeQueue(namesOf(waiting, nameOf), { isPast, nobody })}`;
+  if (inside.length > 1) return holders;
+  const nobody = inside.length === 1 ? 'nobody else' : 'nobody';
+  const queue = describeQueue(namesOf(waiting, nameOf), { isPast, nobody });
+  return `${holders}; ${queue}`;
 }
 
 export const describeQueueAtCrash = ({ inside, waiting }: Scene, nameOf: NameOf): string =>

@@ -65,15 +65,13 @@ export function SetUp() {
 }
 
 function describeScenario(scenario: Experiment['scenario']): { readonly name: string; readonly title: string } {
-  const found =
-    typeof scenario === 'string'
-      ? [...homeScenarios, ...scenarioTopics.flatMap(({ scenarios }) => scenarios)].find(
-          ({ name }) => name === scenario,
-        )
-      : isFileScenario(scenario)
-        ? scenario.parsed?.scenario
-        : undefined;
-  return found ?? { name: 'A cluster of your own', title: '' };
+  const unnamed = { name: 'A cluster of your own', title: '' };
+  if (typeof scenario === 'string') {
+    const builtIn = [...homeScenarios, ...scenarioTopics.flatMap(({ scenarios }) => scenarios)];
+    return builtIn.find(({ name }) => name === scenario) ?? unnamed;
+  }
+  if (isFileScenario(scenario)) return scenario.parsed?.scenario ?? unnamed;
+  return unnamed;
 }
 
 export const FileField = () => (

@@ -24,7 +24,11 @@ export function cost(
   // With unequal delays a higher id can overtake a lower one, and a node that has forwarded the higher id does not
   // become a candidate.
   const canOvertake = (order !== undefined || initiators.length > 1) && !equalDelays;
-  const min = together === false ? n : canOvertake ? hopsOf(new Set([...starters, highest])) : max;
+  function fewestHops(): number {
+    if (together === false) return n;
+    return canOvertake ? hopsOf(new Set([...starters, highest])) : max;
+  }
+  const min = fewestHops();
   return { 'chang-roberts.election': forwardedCount(max, min), 'chang-roberts.elected': forwardedCount(n) };
 }
 

@@ -20,13 +20,11 @@ export const mutants: readonly Mutant<RingAlgorithm<Ring>>[] = [
         const term = { number: message.number, node, incarnation };
         return [
           next,
-          ...actions.map((action) =>
-            'elects' in action
-              ? { elects: term }
-              : 'forward' in action
-                ? { forward: { ...action.forward, term } }
-                : action,
-          ),
+          ...actions.map((action) => {
+            if ('elects' in action) return { elects: term };
+            if ('forward' in action) return { forward: { ...action.forward, term } };
+            return action;
+          }),
         ];
       },
     }),

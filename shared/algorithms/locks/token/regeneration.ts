@@ -112,10 +112,11 @@ export function withTokenRegeneration<S, M extends Message, T extends string>(
     },
     // While a search is running, a token of a later epoch may exist.
     term: ({ epochState, reports }) => (reports === undefined ? epochState.epoch : undefined),
-    expire: (s, timer, context) =>
-      timer === 'mutex.locate'
-        ? (s.reports === undefined ? askForSearch : repeatSearch)(s, context)
-        : applyMove(s, epochs.expire?.(s.epochState, timer as T, context) ?? [s.epochState]),
+    expire(s, timer, context) {
+      if (timer !== 'mutex.locate')
+        return applyMove(s, epochs.expire?.(s.epochState, timer as T, context) ?? [s.epochState]);
+      return s.reports === undefined ? askForSearch(s, context) : repeatSearch(s, context);
+    },
     onSessionStart(s, peer, how, context) {
       const location = s.location.at === peer ? { ...s.location, ended: true } : s.location;
       const started = applyMove({ ...s, location }, epochs.onSessionStart(s.epochState, peer, how, context));

@@ -46,7 +46,10 @@ export function evaluateReports(
 }
 
 /** Among reports of the same hop, the holder's is the most reliable, followed by the sender's. */
-const rank = ({ at, ended }: Report, reporter: NodeId): number => (at === reporter ? 2 : ended ? 0 : 1);
+function rank({ at, ended }: Report, reporter: NodeId): number {
+  if (at === reporter) return 2;
+  return ended ? 0 : 1;
+}
 
 /** Positive if `a` is more recent than `b`: by epoch, then by hop. */
 export const compareReports = (a: Report, b: Report): number =>

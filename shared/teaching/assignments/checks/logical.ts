@@ -66,12 +66,11 @@ function findWrongAnswer(step: TimedExchange, hasReports: boolean): readonly [fo
           'it sends a message',
           'A logical clock needs no messages of its own. Send one only when Lockstep asks for it.',
         ];
-  return receivers.length === 1 && receivers[0] === input.peer
-    ? undefined
-    : [
-        receivers.length === 0 ? 'it does not call send' : 'it sends other messages than that one',
-        `Send exactly one message to ${nameOf(input.peer)}, and put the timestamp into it.`,
-      ];
+  if (receivers.length === 1 && receivers[0] === input.peer) return undefined;
+  return [
+    receivers.length === 0 ? 'it does not call send' : 'it sends other messages than that one',
+    `Send exactly one message to ${nameOf(input.peer)}, and put the timestamp into it.`,
+  ];
 }
 
 export const checkEvents: Check = ({ steps }) => {

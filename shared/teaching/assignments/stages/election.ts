@@ -52,8 +52,12 @@ export const afterQuietTime = (random: Random, last: Duration = none): Duration 
  * link. One message of the node `slow` takes longer than two messages of the others.
  */
 export function drawCluster(random: Random, count: number, begins: ElectionStart = 'auto', slow?: number): Setup {
+  function rangeMsOf(id: number | undefined): readonly [number, number] {
+    if (slow === undefined) return [5, 15];
+    return id === slow ? [15, 15] : [5, 7];
+  }
   const drawDelay = (id?: number) => {
-    const [least, most] = slow === undefined ? [5, 15] : id === slow ? [15, 15] : [5, 7];
+    const [least, most] = rangeMsOf(id);
     return constantDelay(milliseconds(randomInteger(random, least, most)));
   };
   const nodes = drawNodes(random, count);

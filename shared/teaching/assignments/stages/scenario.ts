@@ -98,10 +98,11 @@ function findBadCommand(fields: Fields, { nodes, span }: Scenario, workload: Wor
   return undefined;
 }
 
-const ends = (fault: TimelineEntry, later: TimelineEntry): boolean =>
-  isLinkFault(fault)
-    ? later.verb === 'heal'
-    : 'node' in later && later.node === fault.node && later.verb === (fault.verb === 'kill' ? 'restart' : 'resume');
+function ends(fault: TimelineEntry, later: TimelineEntry): boolean {
+  if (isLinkFault(fault)) return later.verb === 'heal';
+  const remedy = fault.verb === 'kill' ? 'restart' : 'resume';
+  return 'node' in later && later.node === fault.node && later.verb === remedy;
+}
 
 /** Replaces `heal`, `restart` and `resume` with the duration of the faults that they end. */
 function withDurations(timeline: readonly TimelineEntry[], span: Duration | undefined): readonly TimelineEntry[] {

@@ -51,6 +51,12 @@ function judgeElections(task: ProgramTask, steps: readonly ProgramStep[]): Outco
   return all;
 }
 
+/** `wrong` has the names of the clocks that miss the aim. */
+function describeAim(wrong: readonly string[], aim: string): string {
+  if (wrong.length === 0) return `As expected: every clock is ${aim}.`;
+  return `Wrong: ${wrong.join(', ')} ${wrong.length === 1 ? 'is' : 'are'} not ${aim}.`;
+}
+
 function judgeElection({ lanes }: ProgramTask, from: number, steps: readonly ProgramStep[], nameOf: Namer): Outcome {
   const isRunning = ({ isDown, crashesUs, recoversUs }: Lane): boolean =>
     (isDown !== true && crashesUs === undefined) || (recoversUs !== undefined && recoversUs <= from);
@@ -66,11 +72,12 @@ function judgeElection({ lanes }: ProgramTask, from: number, steps: readonly Pro
   // The choices of the first election still stand if no process has crashed, even if the program ignores `elect`.
   const hasElected = reachedAt !== undefined || steps.some(({ at, input }) => at >= from && input.type === 'message');
   const isAgreed = groups.size === 1 && groups.has(highest);
-  const verdict = !hasElected
-    ? 'Wrong: the program held no election.'
-    : isAgreed
-      ? `As expected: process ${nameOf(highest)} is the highest running process.`
-      : `Wrong: every running process must follow process ${nameOf(highest)}, which is the highest.`;
+  function describeVerdict(): string {
+    if (!hasElected) return 'Wrong: the program held no election.';
+    if (isAgreed) return `As expected: process ${nameOf(highest)} is the highest running process.`;
+    return `Wrong: every running process must follow process ${nameOf(highest)}, which is the highest.`;
+  }
+  const verdict = describeVerdict();
   return {
     isCorrect: hasElected && isAgreed,
     lines: [
@@ -164,11 +171,7 @@ function judgeAdjustments(
     lines: [
       ...formatTable([headings, ...rows], { leftColumns: headings.length }),
       `The run ends after ${formatLength(slowdown * scenario.span)}.`,
-      ...(acceptance ?? [
-        wrong.length === 0
-          ? `As expected: every clock is ${aim}.`
-          : `Wrong: ${wrong.join(', ')} ${wrong.length === 1 ? 'is' : 'are'} not ${aim}.`,
-      ]),
+      ...(acceptance ?? [describeAim(wrong, aim)]),
     ],
     result: { clocks: clocks.map(({ name, adjustmentUs, errorUs }) => ({ name, adjustmentUs, errorUs })) },
     reachedAt: firstTimes.length === 0 ? undefined : Math.max(...firstTimes),

@@ -94,12 +94,11 @@ const onLists = {
     `${describeMismatch(m, voice)} from ${m.min} to ${m.max}`,
   'long-run': (m: { run: string; max: number }) =>
     `found ${quote(m.run)} with ${m.run.length} characters, expected at most ${m.max}`,
-  count: ({ count, noun, min, max }: { count: number; noun: string; min: number; max: number }) =>
-    count > max
-      ? `found ${count} ${noun}, expected at most ${max}`
-      : count === 0
-        ? `found no ${noun}, expected at least ${min}`
-        : `found only ${count}, expected at least ${min} ${noun}`,
+  count: ({ count, noun, min, max }: { count: number; noun: string; min: number; max: number }) => {
+    if (count > max) return `found ${count} ${noun}, expected at most ${max}`;
+    if (count === 0) return `found no ${noun}, expected at least ${min}`;
+    return `found only ${count}, expected at least ${min} ${noun}`;
+  },
   repeated: (m: Named) => `found ${m.name} twice, expected it once`,
   comma: describeComma,
   unnamed: (m: Found) => `found ${quote(m.found)} without a name: name every value, or none`,

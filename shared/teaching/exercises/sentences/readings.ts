@@ -110,7 +110,9 @@ export function restateNtp({ exchanges }: NtpQuestion, time: (value: bigint) => 
 export function restateDrift({ rates, names }: DriftQuestion, formatNumber: (value: number) => string): Readings {
   const drifts = rates.map(({ drift, isBound }) => {
     const size = `${formatNumber(Math.abs(drift) * 1e6)} ppm`;
-    return drift === 0 ? 'exact' : isBound ? `up to ${size} fast or slow` : `${size} ${drift > 0 ? 'fast' : 'slow'}`;
+    if (drift === 0) return 'exact';
+    if (isBound) return `up to ${size} fast or slow`;
+    return `${size} ${drift > 0 ? 'fast' : 'slow'}`;
   });
   const clocks = drifts.map((text, i) => withName(names[i], text));
   return {

@@ -57,8 +57,11 @@ const writers = {
   ],
   coordinator: (r: { name: string }) => `The highest process, ${r.name}, is the coordinator.`,
   token: (r: { name: string }) => `The highest process, ${r.name}, has the token at first.`,
-  tree: (r: { isLine: boolean; edges: readonly (readonly string[])[] }) =>
-    `The processes form a ${r.isLine ? 'line' : 'binary tree'}, with the ${r.edges.length === 1 ? 'edge' : 'edges'} ${formatAll(r.edges.map((edge) => edge.join('-')))}.`,
+  tree: (r: { isLine: boolean; edges: readonly (readonly string[])[] }) => {
+    const shape = r.isLine ? 'line' : 'binary tree';
+    const noun = r.edges.length === 1 ? 'edge' : 'edges';
+    return `The processes form a ${shape}, with the ${noun} ${formatAll(r.edges.map((edge) => edge.join('-')))}.`;
+  },
   'token-ring': (r: { names: readonly string[]; isAscending: boolean }) =>
     `The lowest process, ${r.names[0]}, has the token when the requests are made. The token travels in ${r.isAscending ? 'the order of the ids' : 'your order'}: ${[...r.names, r.names[0]].join(' -> ')}.`,
   grid: (r: { width: number }) => `A quorum is a row and a column of a grid with ${r.width} columns.`,

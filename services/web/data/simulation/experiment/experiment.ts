@@ -57,17 +57,19 @@ export interface InvalidExperiment {
   readonly editErrors: ReadonlyMap<number, string>;
 }
 
+/** Returns the scenario, or an error message. */
+function resolveScenario(requested: Experiment['scenario'], scenarios: readonly Scenario[]): Scenario | string {
+  if (typeof requested === 'string')
+    return scenarios.find(({ name }) => name === requested) ?? `unknown scenario: ${requested}`;
+  return isFileScenario(requested) ? scenarioOfFile(requested) : scenarioOf(requested);
+}
+
 /** Resolves the scenario and parses the edits. `scenarios` are the built-in scenarios that the experiment may name. */
 export function prepareExperiment(
   { scenario: requested, seed, instead = {}, spanS = 0, edits }: Experiment,
   scenarios: readonly Scenario[],
 ): PreparedExperiment | InvalidExperiment {
-  const found =
-    typeof requested === 'string'
-      ? (scenarios.find(({ name }) => name === requested) ?? `unknown scenario: ${requested}`)
-      : isFileScenario(requested)
-        ? scenarioOfFile(requested)
-        : scenarioOf(requested);
+  const found = resolveScenario(requested, scenarios);
   if (typeof found === 'string') return { ok: false, errors: [found], editErrors: new Map() };
   const span = longest(found.span, shortest(maxSpan, seconds(spanS)));
   const scenario = { ...applyOverrides(found, instead, seed), span };
@@ -98,11 +100,9 @@ export const createMessageHook =
         arrives === later(sent, latency),
     );
     if (fault === undefined || arrives === undefined) return outcome;
-    return fault.action === 'drop'
-      ? 'lost'
-      : fault.action === 'delay'
-        ? [later(arrives, fault.extraDelay)]
-        : [arrives, later(arrives, fault.extraDelay)];
+    if (fault.action === 'drop') return 'lost';
+    const delayed = later(arrives, fault.extraDelay);
+    return fault.action === 'delay' ? [delayed] : [arrives, delayed];
   };
 
 function applyOverrides(

@@ -75,14 +75,9 @@ export function updateTrusts(
     // A clock that has jumped back is behind too. A paused node also reads several polls at the same time.
     const frozen = isBehind && lastReports.get(of)?.hasStopped === true;
     const good = magnitude(minus(offset, average)) <= gamma + error;
-    next.set(
-      of,
-      frozen
-        ? { strikes: strikesToExclude, good: 0, excluded: 'frozen' }
-        : good
-          ? recordGoodRound(before ?? initialTrust)
-          : recordBadRound(before ?? initialTrust),
-    );
+    if (frozen) next.set(of, { strikes: strikesToExclude, good: 0, excluded: 'frozen' });
+    else if (good) next.set(of, recordGoodRound(before ?? initialTrust));
+    else next.set(of, recordBadRound(before ?? initialTrust));
   }
   return next;
 }

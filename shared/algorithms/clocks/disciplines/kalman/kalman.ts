@@ -95,8 +95,14 @@ function updateFilter(s: State, before: Exchange, next: Exchange, variance: numb
  * exceed `upperThird`.
  */
 function adaptWander({ wander, score: before }: State, chi: number, gain: number): Pick<State, 'wander' | 'score'> {
-  const score =
-    chi > upperThird ? before + 1 : chi < lowerThird && gain > 0.1 ? before - 1 : before - Math.sign(before);
+  const score = nextScore(before, chi, gain);
   if (Math.abs(score) < hysteresis) return { wander, score };
   return { wander: score > 0 ? wander * 4 : wander / 4, score: 0 };
+}
+
+function nextScore(score: number, chi: number, gain: number): number {
+  if (chi > upperThird) return score + 1;
+  if (chi < lowerThird && gain > 0.1) return score - 1;
+  // Any other prediction moves the score towards zero.
+  return score - Math.sign(score);
 }
