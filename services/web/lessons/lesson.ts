@@ -32,7 +32,7 @@ export interface Roles {
   readonly members: readonly LessonNode[];
   readonly cast: Cast;
   readonly setup: SetupView;
-  /** Finds any node by its id or its name. */
+  /** Finds any node by its id or its name. Throws if there is none, because that is a mistake in the lesson. */
   readonly node: (idOrName: unknown) => LessonNode;
 }
 
@@ -107,13 +107,11 @@ export function assignRoles({ nodes, leader, setup }: StateView): Roles | undefi
     label: role === 'member' ? nameWithId({ id, name }) : name,
     hue: hues.get(id) ?? ledgerHue,
   }));
-  const node = (key: unknown): LessonNode =>
-    all.find(({ id, name }) => id === key || name === key) ?? {
-      id: -1,
-      name: `${key}`,
-      label: `${key}`,
-      hue: ledgerHue,
-    };
+  function node(key: unknown): LessonNode {
+    const found = all.find(({ id, name }) => id === key || name === key);
+    if (found === undefined) throw new Error(`the lesson's cluster has no node ${key}`);
+    return found;
+  }
   const members = all.filter(({ role, up }) => role === 'member' && up);
   if (leader === null || setup === null) return undefined;
   const followers = members.filter(({ name }) => name !== leader);

@@ -83,9 +83,14 @@ function askAboutDots(form: Form, rows: readonly Row[], named: readonly string[]
 }
 
 /** Writes out `e1..e4`, `e1 to e4` and `e1 ... e4`. Other dots are ticks. */
-function expandWord(form: Form, words: readonly string[], i: number, named: readonly string[]): readonly string[] {
+function expandWord(
+  form: Form,
+  word: string,
+  i: number,
+  words: readonly string[],
+  named: readonly string[],
+): readonly string[] {
   const first = words[i - 1];
-  const word = words[i] ?? '';
   const last = words[i + 1];
   const [, from, to = ''] = /^([^.]+(?:\.[^.]+)?)\.{2,3}([^.]+(?:\.[^.]+)?)$/.exec(word) ?? [];
   if (from !== undefined) {
@@ -132,7 +137,7 @@ export function readEvents(form: Form, text: string) {
   for (const [processIndex, { process, words }] of rows.entries()) {
     let ticks = 1;
     let previous: LogicalEvent | undefined;
-    for (const word of words.flatMap((_, i) => expandWord(form, words, i, all))) {
+    for (const word of words.flatMap((each, i) => expandWord(form, each, i, words, all))) {
       if (/^\.+$/.test(word)) {
         ticks += word.length;
         continue;
