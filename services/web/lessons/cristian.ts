@@ -199,7 +199,7 @@ export const asymmetryLesson: Lesson = {
           },
         ];
       }),
-      // The cluster's messages take 10 ms.
+      // The fault replaces the link's usual delay of 10 ms, so it must include that delay.
       commands: ({ leader }) => [linkFaultCommand('delay', `${leader.name}:mobile`, 10 + extraDelayMs, '10min')],
     },
   ],

@@ -114,7 +114,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
         case 'timer':
           return expire(state, input.timer, now);
         case 'undelivered':
-          // Heartbeats are never forwarded.
+          // An algorithm may forward an undelivered message to another node. A heartbeat is meant for one peer only.
           return input.message.kind === 'heartbeat.beat' || input.message.kind === 'heartbeat.ack'
             ? { state, effects: [] }
             : applyStep(state, variant.undelivered(state, input.to, input.message), now);

@@ -58,7 +58,7 @@ export function monotonicChecker(
         if (step === undefined) reportViolation(clause`went back by ${amount(back)}`);
         else if ((corrections.get(node)?.count ?? 0) > steppedCorrections) {
           const late = clause`was set back by ${amount(back)} after its first ${steppedCorrections} corrections`;
-          // No fault makes an algorithm step.
+          // The algorithm alone decides whether to step, so no broken assumption can explain this violation.
           findings.recordEvent(step, 'out-of-order', clause`${observer.cluster.name(node)} ${late}`, {
             of: [node],
             assumptions: [],

@@ -45,7 +45,8 @@ export class ElectionMessages {
   #belongs(event: MessageEvent, { attempted, dropped, unanswered }: MessageCount): boolean {
     if (event.kind === 'message.sent') return true;
     if (event.kind === 'message.received') return this.hasSent(event);
-    // A loss does not name its send.
+    // The event of a loss does not say which send it belongs to. It counts if its node has sent in this election,
+    // and there are still fewer losses than sends.
     return this.#sends.has(event.node) && dropped + unanswered < attempted;
   }
 }

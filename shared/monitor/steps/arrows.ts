@@ -71,7 +71,7 @@ export function failuresOf(arrows: readonly Arrow[]): readonly Fact[] {
 
 /** The marks of a group must be `StepMark`s. `cause` is a group of marks that leads to these messages in one step. */
 export function factsOf({ kind, label: name, arrows, marks }: Step, cause?: Step): readonly Fact[] {
-  // Different steps can have one label.
+  // Marks with the same label can stand for different steps, so they are grouped by what the node does.
   if (kind !== 'send')
     return [...Map.groupBy(marks as StepMark[], ({ does }) => does.kind).values()].map((same) => ({
       kind: 'node-step',

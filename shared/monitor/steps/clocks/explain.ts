@@ -54,7 +54,7 @@ function draftSelection(correction: CorrectionOf<'selection'>, cast: Cast): Expl
   const readings: OffsetPicture = { kind: 'offsets', reference: `${cast.nameOf(node)}’s clock`, rows };
   const picture = { ...readings, mean: { us: byUs, text: signed(byUs) } };
   const outcome: Fact = { kind: 'selected', node, followed: truechimers.length, servers: rows.length, byUs };
-  // No event has the servers’ own bounds.
+  // No event records the servers’ own error bounds. The picture therefore cannot show them, and its key says so.
   const widening: Fact = { kind: 'server-errors-key', node };
   const messages = draftMessages(correction, cast);
   return {

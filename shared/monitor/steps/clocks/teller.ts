@@ -43,7 +43,7 @@ function findSpread(convergence: Convergence): Spread {
     return { kind: origin, us, peakUs: us <= limits.inSyncUs && peakUs > limits.inSyncUs ? peakUs : null };
   if (isScramble(convergence)) return { kind: 'scramble', us, nodes };
   if (origin === 'jump' && nodes.length > 1) return { kind: 'jumps', us, nodes };
-  // Nodes come back one after another.
+  // Several nodes come back one after another, so the first sample lacks some of them. Report the largest spread.
   if (origin === 'restart' && nodes.length > 1) return { kind: 'restarts', us: peakUs, nodes };
   if (origin !== 'repair') return { kind: origin, us, nodes };
   if (cause?.kind === 'switched') return { kind: 'resumption', us, nodes };

@@ -20,7 +20,7 @@ export function tellElection(
   const isOnRing =
     findAlgorithm(algorithm)?.picture === 'list-on-ring' &&
     picture.diagram.lanes.length <= maxRingSize &&
-    // A ring cannot show the sides.
+    // The picture of a ring cannot show which nodes a partition separates, so such an election gets a diagram.
     partition === null &&
     messages.length > 0 &&
     election.messages.every(({ list }) => list !== undefined);
@@ -43,7 +43,7 @@ export function tellElection(
     ...step,
     note: i === firstSend || i === all.length - 1 ? omission : [],
   }));
-  // The steps have any other cause.
+  // The opening names the cause only if it is a healed partition. Any other cause appears in the steps themselves.
   const causes = causesOf({ ...election, cause: election.cause?.kind === 'healed' ? election.cause : null });
   const heal = isRunning(election, atUs) ? [] : healOf(election, atUs);
   const drafts = [{ text: causes, picture: { ...picture, count: 0 } }, ...told, { text: heal, picture: whole }];

@@ -149,7 +149,7 @@ export function recordRound(
 ): State {
   const { gathering, trusts, completed, round } = state;
   const sync = asReference(recordCorrection(state.sync, { error: typicalError(readings), asOf: now.raw }, round));
-  // The mean of all clocks has no outliers.
+  // The rule `mean` averages all clocks and treats none as an outlier, so it assesses no reading.
   const assessed = rule === 'mean' ? [] : readings.filter(({ of }) => gathering?.statuses.get(of) === 'corrected');
   const since = completed === undefined ? undefined : timeSince(completed, now);
   return {
