@@ -6,7 +6,7 @@
  * files. The output is deterministic, and a test compares it with the committed files.
  */
 import { nodeOverrides } from './colours.ts';
-import type { Defaults, Kind, Options, Override, Panel, Step, Target } from './schema.ts';
+import type { Defaults, Kind, Options, Override, Panel, Target, Threshold } from './schema.ts';
 
 const DATASOURCE = { type: 'prometheus', uid: 'prometheus' } as const;
 
@@ -87,7 +87,7 @@ export function timeSeries({
   axis = { axisSoftMin: 0, axisSoftMax: 1 },
   ...spec
 }: TimeSeriesSpec): Panel {
-  const steps: readonly Step[] = [
+  const steps: readonly Threshold[] = [
     { color: 'transparent', value: null },
     { color: 'gray', value: limit ?? 0 },
   ];
@@ -158,7 +158,7 @@ export function stat({
   ...spec
 }: StatSpec): Panel {
   // Grafana gives the first step's colour to a panel without a value.
-  const steps: readonly Step[] = [
+  const steps: readonly Threshold[] = [
     { color: 'text', value: null },
     ...colours.map(([value, color]) => ({ color, value })),
   ];

@@ -52,7 +52,7 @@ export interface Override {
   readonly properties: readonly (Properties<Common, ''> | Properties<Kinds['timeseries']['custom'], 'custom.'>)[];
 }
 
-export type Step = Json<dashboards.Threshold>;
+export type Threshold = Json<dashboards.Threshold>;
 export type Target = Json<prometheus.Dataquery>;
 export type Variable = Json<dashboards.VariableModel>;
 export type Link = Json<dashboards.DashboardLink>;

@@ -1,6 +1,6 @@
 /** The text format of the log (`LOG_FORMAT=text`), and how untrusted text is written in a log message. */
 
-interface Entry {
+interface LogFields {
   readonly time?: string;
   readonly level: string;
   readonly node?: string;
@@ -24,7 +24,7 @@ export const sanitise = (text: string): string => withoutControls(text).slice(0,
  * clear without them.
  */
 export function formatLogLine(json: string): string {
-  const { time, level, node, msg, times, event, output, err } = JSON.parse(json) as Entry;
+  const { time, level, node, msg, times, event, output, err } = JSON.parse(json) as LogFields;
   const parts = [
     time?.slice(11, 23),
     level.toUpperCase().padEnd(5),

@@ -8,7 +8,7 @@ import { textWidth } from './labels.ts';
 import type { Arrow, Extent, Layout, Mark, StepDiagram } from './types.ts';
 
 /** Messages with one label, or marks with one text. */
-export interface Step {
+export interface DiagramStep {
   readonly kind: 'send' | Mark['kind'];
   readonly label: string;
   readonly arrows: Arrow[];
@@ -24,7 +24,7 @@ const minHeadingSize = 12;
 /** The back row can read this font size. So it never shrinks, and its steps spread over any width. */
 export const projectorFontSize = 20;
 
-type Item = Pick<Step, 'kind' | 'label' | 'arrows' | 'marks'> & { readonly node: number; readonly atUs: number };
+type Item = Pick<DiagramStep, 'kind' | 'label' | 'arrows' | 'marks'> & { readonly node: number; readonly atUs: number };
 
 function itemsOf({ arrows, marks }: StepDiagram): readonly Item[] {
   const broadcasts: Item[] = [];
@@ -64,12 +64,12 @@ function itemsOf({ arrows, marks }: StepDiagram): readonly Item[] {
 }
 
 /** Unless `mayCross` is set, the arrows of a step lie side by side, or form one fan. */
-function groupSteps(diagram: StepDiagram, mayCross: boolean): readonly Step[] {
+function groupSteps(diagram: StepDiagram, mayCross: boolean): readonly DiagramStep[] {
   const rows = new Map(diagram.lanes.map(({ id }, row) => [id, row]));
   const rowsOf = ({ from, to }: Arrow): readonly number[] => [rows.get(from) ?? 0, rows.get(to) ?? 0];
   const areApart = (a: Arrow, b: Arrow): boolean =>
     Math.max(...rowsOf(a)) <= Math.min(...rowsOf(b)) || Math.max(...rowsOf(b)) <= Math.min(...rowsOf(a));
-  function fits(item: Item, step: Step): boolean {
+  function fits(item: Item, step: DiagramStep): boolean {
     if (step.kind !== item.kind || step.label !== item.label || step.marks.some(({ node }) => node === item.node))
       return false;
     if (item.arrows.some((a) => step.arrows.some((b) => a.from === b.from && a.to === b.to))) return false;
@@ -80,12 +80,12 @@ function groupSteps(diagram: StepDiagram, mayCross: boolean): readonly Step[] {
     );
   }
 
-  const steps: Step[] = [];
+  const steps: DiagramStep[] = [];
   /** Nothing moves to before a crash or a wait. */
   let barrier = -1;
   for (const item of itemsOf(diagram)) {
     const { kind, label, node, atUs } = item;
-    const isCause = (step: Step): boolean =>
+    const isCause = (step: DiagramStep): boolean =>
       step.arrows.some(({ from, to, endUs, outcome }) =>
         from === node ? step.label !== label : to === node && outcome === 'received' && endUs <= atUs,
       ) || step.marks.some((mark) => mark.node === node);
@@ -103,8 +103,8 @@ function groupSteps(diagram: StepDiagram, mayCross: boolean): readonly Step[] {
 }
 
 /** Returns the runs of neighbouring steps with one label. A run has one heading. */
-function runsOf(steps: readonly Step[]): readonly (readonly [Step, ...Step[]])[] {
-  const runs: [Step, ...Step[]][] = [];
+function runsOf(steps: readonly DiagramStep[]): readonly (readonly [DiagramStep, ...DiagramStep[]])[] {
+  const runs: [DiagramStep, ...DiagramStep[]][] = [];
   for (const step of steps) {
     const last = runs.at(-1);
     if (last?.[0].label === step.label && step.kind !== 'wait') last.push(step);
@@ -118,7 +118,7 @@ function runsOf(steps: readonly Step[]): readonly (readonly [Step, ...Step[]])[]
  * end. Headings that alternate between two rows can reach over their neighbours.
  */
 function minWidthsOf(
-  steps: readonly Step[],
+  steps: readonly DiagramStep[],
   { bars }: StepDiagram,
   fontSize: number,
   hasTwoRows = false,
@@ -140,7 +140,7 @@ function minWidthsOf(
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** Returns the steps without crossing arrows if those fit into `width`. */
-export function stepsFor(diagram: StepDiagram, width: number, fontSize: number): readonly Step[] {
+export function stepsFor(diagram: StepDiagram, width: number, fontSize: number): readonly DiagramStep[] {
   const steps = groupSteps(diagram, false);
   return sum(minWidthsOf(steps, diagram, fontSize)) <= width ? steps : groupSteps(diagram, true);
 }
@@ -151,7 +151,7 @@ export function stepsFor(diagram: StepDiagram, width: number, fontSize: number):
  */
 export function layOutInGroups(
   diagram: StepDiagram,
-  steps: readonly Step[],
+  steps: readonly DiagramStep[],
   width: number,
   fontSize: number,
   count = steps.length,
@@ -175,9 +175,9 @@ export function layOutInGroups(
   const extents = steps.map(
     (_, i): Extent => ({ fromX: sum(widths.slice(0, i)) + 3, toX: sum(widths.slice(0, i + 1)) - 3 }),
   );
-  const extentOf = (step: Step): Extent => extents[steps.indexOf(step)] as Extent;
-  const middleOf = (step: Step): number => (extentOf(step).fromX + extentOf(step).toX) / 2;
-  function arrivalXOf(step: Step, { to, sentUs, endUs, outcome }: Arrow): number {
+  const extentOf = (step: DiagramStep): Extent => extents[steps.indexOf(step)] as Extent;
+  const middleOf = (step: DiagramStep): number => (extentOf(step).fromX + extentOf(step).toX) / 2;
+  function arrivalXOf(step: DiagramStep, { to, sentUs, endUs, outcome }: Arrow): number {
     const isMissed = ({ kind, node, atUs }: Mark): boolean =>
       kind === 'wait' && node === to && sentUs < atUs && atUs < endUs;
     if (outcome !== 'received' || !steps.some(({ marks }) => marks.some(isMissed))) return extentOf(step).toX;

@@ -14,7 +14,7 @@ import type { IncomingMessage } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
 import type { RawData, WebSocket } from 'ws';
 import { release } from '../../../shared/core/release.ts';
-import type { Entry } from '../../../shared/monitor/facts/episodes.ts';
+import type { JournalEntry } from '../../../shared/monitor/facts/episodes.ts';
 import type { JournalUpdate } from '../../../shared/monitor/facts/journal.ts';
 import { JournalReader } from '../../../shared/monitor/facts/reader.ts';
 import type { HelloFrame, UnnumberedFrame, ViewerFrame } from '../../../shared/monitor/frames/live-frames.ts';
@@ -150,7 +150,10 @@ export function serveLive({
   /** What several viewers may need in this turn. */
   const shared = new Map<string, unknown>();
   /** The messages for the blocks of the journal, by their first entry. A whole journal takes too long to compress again. */
-  const compressedBlocks = new WeakMap<Entry, { readonly entries: readonly Entry[]; readonly bytes: Buffer }>();
+  const compressedBlocks = new WeakMap<
+    JournalEntry,
+    { readonly entries: readonly JournalEntry[]; readonly bytes: Buffer }
+  >();
   let seq = 0;
   let turn = 0;
   let dropped = 0;
@@ -401,7 +404,7 @@ export function serveLive({
 
   function compressBlock(block: JournalUpdate): Buffer {
     const entries = [...block.episodes, ...block.changes];
-    const first = entries[0] as Entry;
+    const first = entries[0] as JournalEntry;
     const known = compressedBlocks.get(first);
     if (known?.entries.length === entries.length && known.entries.every((entry, i) => entry === entries[i]))
       return known.bytes;
@@ -468,7 +471,7 @@ const deflate = (frames: readonly EncodedFrame[]): Buffer =>
 /** An entry's block depends only on its id, so the blocks stay the same while the journal grows. */
 function blocksOf({ episodes, changes, curve }: JournalUpdate): readonly JournalUpdate[] {
   const empty = { episodes: [], changes: [], curve: { intervalUs: curve.intervalUs, samples: [] } };
-  const split = <E extends Entry>(entries: readonly E[], length: number): readonly E[][] => [
+  const split = <E extends JournalEntry>(entries: readonly E[], length: number): readonly E[][] => [
     ...Map.groupBy(entries, ({ id }) => Math.floor(id / length)).values(),
   ];
   return [

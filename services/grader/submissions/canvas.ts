@@ -9,14 +9,14 @@
 import { basename, extname } from 'node:path';
 import { usageFailure } from '../../common/cli/failure.ts';
 import { isSourceName } from '../../common/program/start-failure.ts';
-import { type Entry, rename, stemOf } from './entries.ts';
+import { type DirectoryEntry, rename, stemOf } from './entries.ts';
 import { formatNames, isDocument, isLibrary, isZipName } from './file-names.ts';
 import { findOnlyCandidate } from './labs.ts';
 import { holdsProgram } from './nesting.ts';
 import type { Submission } from './platforms.ts';
 
 interface CanvasFile {
-  readonly entry: Entry;
+  readonly entry: DirectoryEntry;
   /** With the underscore after it. It is empty if the assignment is anonymous. */
   readonly name: string;
   readonly isLate: boolean;
@@ -33,7 +33,7 @@ const canvasName =
   /^(?<name>[^\s.]*?_)??(?<late>LATE_)?(?<user>\d+|anon_[a-zA-Z\d]{5})_(?:(?<id>\d+)_(?<file>.+)|(?<page>(?:text|link)\.html))$/s;
 
 /** `skipped` is the length of a start that belongs to the name, even if it has a number. */
-function parseName(entry: Entry, skipped = 0): CanvasFile | undefined {
+function parseName(entry: DirectoryEntry, skipped = 0): CanvasFile | undefined {
   const match = entry.kind === 'folder' ? undefined : canvasName.exec(entry.name.slice(skipped));
   const { name = '', late, user = '', id, page, file = page } = match?.groups ?? {};
   if (file === undefined) return undefined;
@@ -122,7 +122,7 @@ const describe = (group: Group): string =>
 
 /** Takes the entries that it has used out of `rest`. Throws if the names are in doubt, unless `isCertain`. */
 export async function takeCanvasSubmissions(
-  rest: Set<Entry>,
+  rest: Set<DirectoryEntry>,
   wanted: string | undefined,
   isCertain: boolean,
   warn: (message: string) => void,

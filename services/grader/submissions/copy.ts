@@ -8,7 +8,7 @@ import { pipeline } from 'node:stream/promises';
 import { reasonOf } from '../../common/cli/failure.ts';
 import { removeFile, renamePath } from '../../common/held-files.ts';
 import { isInside } from '../../common/user-files/folders.ts';
-import { type Entry, type FileEntry, findFreeName, maxZipRecords, openZip } from './entries.ts';
+import { type DirectoryEntry, type FileEntry, findFreeName, maxZipRecords, openZip } from './entries.ts';
 import { formatNames, isPackageFolder, isZipName } from './file-names.ts';
 import type { Submission } from './platforms.ts';
 import { isSavedList } from './saved-work.ts';
@@ -37,7 +37,7 @@ interface PendingFolder {
   readonly path: string;
   readonly zipDepth: number;
   readonly isOwn: boolean;
-  list(): readonly Entry[];
+  list(): readonly DirectoryEntry[];
 }
 
 const uselessFolders = ['.git', '__pycache__'];
@@ -88,7 +88,7 @@ export async function copySubmission(
     }
   }
 
-  async function copyEntry(entry: Entry, parent: PendingFolder): Promise<void> {
+  async function copyEntry(entry: DirectoryEntry, parent: PendingFolder): Promise<void> {
     if (entry.kind === 'unusable') throw new Error(entry.reason);
     const path = findFreePath(parent.path, entry.name, entry.kind === 'file' ? extname(entry.name) : '');
     const { target } = entry;

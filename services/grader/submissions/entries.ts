@@ -24,18 +24,19 @@ export interface FolderEntry {
   readonly name: string;
   /** The real path of the folder, if the entry is a symbolic link. */
   readonly target?: string;
-  list(): readonly Entry[];
+  list(): readonly DirectoryEntry[];
 }
 
 /** A `name` is one part of a path: it has no separator, and it is not `..`. */
-export type Entry =
+export type DirectoryEntry =
   FileEntry | FolderEntry | { readonly kind: 'unusable'; readonly name: string; readonly reason: string };
 
 /** macOS and Windows add these to folders and zip files. */
 const isSystemFile = (name: string): boolean => /^(?:__MACOSX|\.DS_Store|\._.*|Thumbs\.db|desktop\.ini)$/is.test(name);
 
 export const stemOf = (name: string): string => name.slice(0, name.length - extname(name).length);
-export const rename = (entry: Entry, name: string): Entry => (/^\.*$/.test(name) ? entry : { ...entry, name });
+export const rename = (entry: DirectoryEntry, name: string): DirectoryEntry =>
+  /^\.*$/.test(name) ? entry : { ...entry, name };
 
 /**
  * Returns `name`, or else the first of `name (2)`, `name (3)` and so on that is free. The number goes before
@@ -57,14 +58,14 @@ const decodeName = (name: Buffer): string =>
     : name.toString();
 
 /** Paths are kept as bytes, because a name that is not UTF-8 cannot be opened as a string. */
-export function listFolder(folder: string | Buffer): readonly Entry[] {
+export function listFolder(folder: string | Buffer): readonly DirectoryEntry[] {
   return readdirSync(folder, 'buffer')
     .toSorted(Buffer.compare)
     .map((name) => describePath(decodeName(name), Buffer.concat([Buffer.from(folder), Buffer.from(sep), name])))
     .filter(({ name }) => !isSystemFile(name));
 }
 
-function describePath(name: string, path: Buffer): Entry {
+function describePath(name: string, path: Buffer): DirectoryEntry {
   try {
     const stats = statSync(path);
     const link = lstatSync(path).isSymbolicLink() ? { target: realpathSync.native(path) } : {};
@@ -78,7 +79,7 @@ function describePath(name: string, path: Buffer): Entry {
 }
 
 export interface Zip {
-  readonly entries: readonly Entry[];
+  readonly entries: readonly DirectoryEntry[];
   /** The number of its records. */
   readonly count: number;
   /** Whether a name is not UTF-8, so that its letters may be wrong. */
@@ -90,7 +91,7 @@ export const maxZipRecords = { ofClass: 200_000, ofSubmission: 100_000 } as cons
 const maxPathParts = 64;
 
 interface ZipFolder {
-  readonly files: Entry[];
+  readonly files: DirectoryEntry[];
   readonly folders: Map<string, ZipFolder>;
 }
 
@@ -127,8 +128,10 @@ export async function openZip(
   return { entries: listZipFolder(root), count, hasNamesInDoubt };
 }
 
-const listZipFolder = ({ files, folders }: ZipFolder): readonly Entry[] => [
-  ...folders.entries().map(([name, folder]): Entry => ({ kind: 'folder', name, list: () => listZipFolder(folder) })),
+const listZipFolder = ({ files, folders }: ZipFolder): readonly DirectoryEntry[] => [
+  ...folders
+    .entries()
+    .map(([name, folder]): DirectoryEntry => ({ kind: 'folder', name, list: () => listZipFolder(folder) })),
   ...files,
 ];
 
@@ -163,7 +166,7 @@ function addRecord(root: ZipFolder, record: ZipRecord): void {
   else if (folderCount < parts.length) folder.files.push(describeRecord(name, record));
 }
 
-function describeRecord(name: string, { mode, size, obstacle, read: unpack }: ZipRecord): Entry {
+function describeRecord(name: string, { mode, size, obstacle, read: unpack }: ZipRecord): DirectoryEntry {
   if ((mode & 0o170000) === 0o120000) return { kind: 'unusable', name, reason: 'it is a link' };
   if (obstacle !== undefined) return { kind: 'unusable', name, reason: obstacle };
 

@@ -11,7 +11,7 @@ import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
 import { isSourceName } from '../../common/program/start-failure.ts';
 import { looksLikeProgram, maxSourceBytes } from './by-name.ts';
 import { copyLimits } from './copy.ts';
-import { type Entry, openZip, stemOf } from './entries.ts';
+import { type DirectoryEntry, openZip, stemOf } from './entries.ts';
 import {
   isDocument,
   isLibrary,
@@ -29,7 +29,7 @@ type Wanted = string | undefined;
 const maxDepth = 8;
 
 /** What cannot be read is reported when the submission is copied. */
-function listOwn(entry: Entry): readonly Entry[] {
+function listOwn(entry: DirectoryEntry): readonly DirectoryEntry[] {
   try {
     return entry.kind === 'folder' ? entry.list().filter(({ name }) => !isPackageFolder(name)) : [];
   } catch {
@@ -38,12 +38,12 @@ function listOwn(entry: Entry): readonly Entry[] {
 }
 
 /** The folder of the assignment, which has the lecturer's skeleton. */
-const isHandout = (entry: Entry): boolean => listOwn(entry).some(({ name }) => name === mainFileName);
+const isHandout = (entry: DirectoryEntry): boolean => listOwn(entry).some(({ name }) => name === mainFileName);
 
-const isWanted = ({ kind, name }: Entry, wanted: Wanted): boolean =>
+const isWanted = ({ kind, name }: DirectoryEntry, wanted: Wanted): boolean =>
   kind === 'file' && wanted !== undefined && isNamedAs(name, wanted);
 
-export async function holdsProgram(entry: Entry, wanted: Wanted, depth = 0): Promise<boolean> {
+export async function holdsProgram(entry: DirectoryEntry, wanted: Wanted, depth = 0): Promise<boolean> {
   const { kind, name } = entry;
   if (kind === 'folder') {
     if (depth >= maxDepth || entry.target !== undefined || isHandout(entry)) return false;
@@ -59,16 +59,16 @@ export async function holdsProgram(entry: Entry, wanted: Wanted, depth = 0): Pro
 }
 
 /** A zip file beside its unpacked folder does not count again. */
-async function filterPrograms(entries: readonly Entry[], wanted: Wanted): Promise<readonly Entry[]> {
+async function filterPrograms(entries: readonly DirectoryEntry[], wanted: Wanted): Promise<readonly DirectoryEntry[]> {
   const folders = new Set(entries.filter(({ kind }) => kind === 'folder').map(({ name }) => name));
-  const found: Entry[] = [];
+  const found: DirectoryEntry[] = [];
   for (const entry of entries)
     if (!(isZipName(entry.name) && folders.has(stemOf(entry.name))) && (await holdsProgram(entry, wanted)))
       found.push(entry);
   return found;
 }
 
-async function listInside(entry: Entry): Promise<readonly Entry[]> {
+async function listInside(entry: DirectoryEntry): Promise<readonly DirectoryEntry[]> {
   if (entry.kind !== 'file') return listOwn(entry);
   if (!isZipName(entry.name) || entry.bytes > copyLimits.bytes) return [];
   try {
@@ -88,7 +88,7 @@ export interface InnerClass {
   readonly candidates: number;
 }
 
-async function listProgramPaths(entry: Entry, wanted: Wanted, depth = 0): Promise<readonly string[]> {
+async function listProgramPaths(entry: DirectoryEntry, wanted: Wanted, depth = 0): Promise<readonly string[]> {
   const paths = [entry.name];
   for (const inner of depth < maxDepth ? await filterPrograms(listOwn(entry), wanted) : [])
     for (const path of await listProgramPaths(inner, wanted, depth + 1)) paths.push(`${entry.name}/${path}`);
@@ -97,10 +97,10 @@ async function listProgramPaths(entry: Entry, wanted: Wanted, depth = 0): Promis
 
 /** A student may hand in a repository with all labs of the course. */
 async function withoutOtherLabs(
-  programs: readonly Entry[],
+  programs: readonly DirectoryEntry[],
   wanted: Wanted,
   namedFolders: readonly string[],
-): Promise<readonly Entry[]> {
+): Promise<readonly DirectoryEntry[]> {
   if (programs.length < 2) return programs;
   const named = programs.find(({ kind, name }) => kind === 'folder' && namedFolders.includes(name));
   if (named !== undefined) return [named];
@@ -110,7 +110,7 @@ async function withoutOtherLabs(
 }
 
 async function findClassIn(
-  entry: Entry,
+  entry: DirectoryEntry,
   wanted: Wanted,
   namedFolders: readonly string[],
   depth = 0,
@@ -133,7 +133,7 @@ async function findClassIn(
 
 /** Returns the first inner class, if no entry looks like the submission of one student. */
 export async function findInnerClass(
-  entries: readonly Entry[],
+  entries: readonly DirectoryEntry[],
   wanted: Wanted,
   namedFolders: readonly string[],
 ): Promise<InnerClass | undefined> {
@@ -150,11 +150,11 @@ export async function findInnerClass(
 }
 
 /** `new` and `check` write these. */
-const isWrittenByLockstep = (entry: Entry): boolean =>
+const isWrittenByLockstep = (entry: DirectoryEntry): boolean =>
   isLibrary(entry.name) || /^(?:TASK.*\.md|failures|__pycache__)$/.test(entry.name) || isHandout(entry);
 
 /** `main.py` and `report.pdf` are the files of one student, but `amal.py` and `bea.pdf` are not. */
-function hasOneProgramAndDocuments(entries: readonly Entry[]): boolean {
+function hasOneProgramAndDocuments(entries: readonly DirectoryEntry[]): boolean {
   const own = entries.filter((entry) => !isWrittenByLockstep(entry));
   const [program, second] = own.filter(({ kind, name }) => kind === 'folder' || !isDocument(name));
   if (program?.kind !== 'file' || second !== undefined || !isSourceName(program.name)) return false;
@@ -162,9 +162,9 @@ function hasOneProgramAndDocuments(entries: readonly Entry[]): boolean {
 }
 
 /** Beside other folders or zip files, the list of saved work may have been unpacked into the folder of a class. */
-function isSavedWork(entries: readonly Entry[]): boolean {
+function isSavedWork(entries: readonly DirectoryEntry[]): boolean {
   const ownFolders: readonly string[] = [savedWorkNames.otherTexts, savedWorkNames.morePrograms];
-  const belongs = (entry: Entry): boolean =>
+  const belongs = (entry: DirectoryEntry): boolean =>
     entry.kind === 'folder'
       ? ownFolders.includes(entry.name) || isWrittenByLockstep(entry)
       : !isZipName(entry.name) && !isOtherArchive(entry.name);
@@ -172,9 +172,9 @@ function isSavedWork(entries: readonly Entry[]): boolean {
 }
 
 /** Saved work without a visible list has a program for each assignment, and no student has the name of one. */
-function hasProgramsOfAssignments(entries: readonly Entry[]): boolean {
+function hasProgramsOfAssignments(entries: readonly DirectoryEntry[]): boolean {
   const own = entries.filter((entry) => !isWrittenByLockstep(entry));
-  const isProgram = ({ kind, name }: Entry): boolean =>
+  const isProgram = ({ kind, name }: DirectoryEntry): boolean =>
     kind === 'file' && isSourceName(name) && assignmentNames.some((each) => each === stemOf(name));
   return own.length > 1 && own.every(isProgram);
 }
@@ -183,7 +183,10 @@ function hasProgramsOfAssignments(entries: readonly Entry[]): boolean {
  * Whether the entries are the files of one student, because the program itself is among them. Beside the folders of
  * students, that file is the lecturer's.
  */
-export async function isOneSubmission(entries: readonly Entry[], wanted: Wanted): Promise<'yes' | 'no' | 'perhaps'> {
+export async function isOneSubmission(
+  entries: readonly DirectoryEntry[],
+  wanted: Wanted,
+): Promise<'yes' | 'no' | 'perhaps'> {
   if (isSavedWork(entries) || hasProgramsOfAssignments(entries)) return 'yes';
   const program = entries.find((entry) => isWanted(entry, wanted));
   if (program === undefined) return hasOneProgramAndDocuments(entries) ? 'perhaps' : 'no';

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { buffer as readBytes } from 'node:stream/consumers';
 import { decodeText } from '../../../shared/formats/text.ts';
 import { reasonOf } from '../../common/cli/failure.ts';
-import { type Entry, type FolderEntry, rename } from './entries.ts';
+import { type DirectoryEntry, type FolderEntry, rename } from './entries.ts';
 
 export type Platform = 'Moodle' | 'Canvas' | 'Blackboard' | 'Gradescope';
 
@@ -26,7 +26,7 @@ export interface Submission {
   readonly folder?: string;
   readonly platform?: Platform;
   readonly author?: Author;
-  list(): readonly Entry[];
+  list(): readonly DirectoryEntry[];
 }
 
 /** A student or a group, as the names in an export of Moodle or Canvas give them. */
@@ -47,12 +47,12 @@ const blackboardName = /^(?<student>.+?_.+?)_(?<word>[^_\d]+)_(?<date>\d{4}(?:-\
  * In a student's own name, such as `lab_6_amal_DATE_ring.py`, the word before the date may be the student. So a
  * translation counts only in the text file that Blackboard writes for each attempt.
  */
-function findAttemptWord({ name }: Entry): string | undefined {
+function findAttemptWord({ name }: DirectoryEntry): string | undefined {
   const { word, file } = blackboardName.exec(name)?.groups ?? {};
   return word === 'attempt' || file === undefined ? word : undefined;
 }
 
-export const hasPlatformName = (entry: Entry): boolean =>
+export const hasPlatformName = (entry: DirectoryEntry): boolean =>
   entry.name === metadataName || moodleName.test(entry.name) || findAttemptWord(entry) !== undefined;
 
 /** `parent` is the real path of the folder's parent, or `undefined` in a zip file. */
@@ -64,7 +64,7 @@ export function toSubmission({ name, target, list }: FolderEntry, parent: string
  * Moodle has one folder for the files of a student, and another one for text that the student typed. Both belong to one
  * submission.
  */
-export function takeMoodleSubmissions(rest: Set<Entry>, parent: string | undefined): readonly Submission[] {
+export function takeMoodleSubmissions(rest: Set<DirectoryEntry>, parent: string | undefined): readonly Submission[] {
   const matches = [...rest].flatMap((entry) => {
     const { student, file = '' } = moodleName.exec(entry.name)?.groups ?? {};
     return student === undefined || (entry.kind === 'folder' && file !== '') ? [] : [{ entry, student, file }];
@@ -88,7 +88,7 @@ export function takeMoodleSubmissions(rest: Set<Entry>, parent: string | undefin
 }
 
 /** An export may have all attempts of a student. The last one counts. */
-export function takeBlackboardSubmissions(rest: Set<Entry>): readonly Submission[] {
+export function takeBlackboardSubmissions(rest: Set<DirectoryEntry>): readonly Submission[] {
   const words = new Set([...rest].flatMap((entry) => findAttemptWord(entry) ?? []));
   const [attempt] = words.size === 1 ? words : ['attempt'];
   const matches = [...rest].flatMap((entry) => {
@@ -106,7 +106,7 @@ export function takeBlackboardSubmissions(rest: Set<Entry>): readonly Submission
 
 /** The name of a folder is only a number, so a remark names its students. A student may have no folder. */
 export async function takeGradescopeSubmissions(
-  rest: Set<Entry>,
+  rest: Set<DirectoryEntry>,
   parent: string | undefined,
   warn: (message: string) => void,
 ): Promise<readonly Submission[]> {
@@ -131,7 +131,9 @@ export async function takeGradescopeSubmissions(
   });
 }
 
-async function readSubmitters(metadata: Entry): Promise<readonly (readonly [folder: string, students: string])[]> {
+async function readSubmitters(
+  metadata: DirectoryEntry,
+): Promise<readonly (readonly [folder: string, students: string])[]> {
   type Submitter = Readonly<Partial<Record<':name' | ':sid' | ':email', string>>>;
   const describe = (who: Submitter): string => [who[':name'], who[':sid'], who[':email']].filter(Boolean).join(' ');
   if (metadata.kind !== 'file' || metadata.bytes > maxMetadataBytes)

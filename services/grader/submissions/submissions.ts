@@ -10,7 +10,15 @@ import { Failure, reasonOf, usageFailure } from '../../common/cli/failure.ts';
 import { isFolder } from '../../common/files.ts';
 import { originalOf } from '../../common/user-files/kept-files.ts';
 import { takeCanvasSubmissions } from './canvas.ts';
-import { type Entry, type FileEntry, findFreeName, listFolder, maxZipRecords, openZip, stemOf } from './entries.ts';
+import {
+  type DirectoryEntry,
+  type FileEntry,
+  findFreeName,
+  listFolder,
+  maxZipRecords,
+  openZip,
+  stemOf,
+} from './entries.ts';
 import { formatNames, isDocument, isLibrary, isOtherArchive, isZipName } from './file-names.ts';
 import { findInnerClass, type InnerClass, isOneSubmission } from './nesting.ts';
 import {
@@ -53,7 +61,7 @@ interface Place {
   readonly path: string;
   /** The real path, or `undefined` in a zip file. */
   readonly folder: string | undefined;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly DirectoryEntry[];
 }
 
 export async function openSubmissions(path: string, options: ClassOptions = {}): Promise<OpenedClass> {
@@ -91,7 +99,7 @@ export async function openSubmissions(path: string, options: ClassOptions = {}):
 const isIgnored = (path: string, { ignored = [] }: ClassOptions): boolean =>
   [path, originalOf(path)].some((each) => ignored.includes(each));
 
-const isVisible = ({ name }: Entry): boolean => !name.startsWith('.');
+const isVisible = ({ name }: DirectoryEntry): boolean => !name.startsWith('.');
 
 /**
  * People often zip the folder of a class, and not its contents. Outside a zip file, a single folder is usually one
@@ -100,7 +108,7 @@ const isVisible = ({ name }: Entry): boolean => !name.startsWith('.');
 function skipOuterFolders(place: Place, isTopOfZip: boolean): Place {
   const [only, second] = place.entries.filter(isVisible);
   if (only?.kind !== 'folder' || second !== undefined || hasPlatformName(only)) return place;
-  let entries: readonly Entry[];
+  let entries: readonly DirectoryEntry[];
   try {
     entries = only.list();
   } catch {
@@ -163,7 +171,7 @@ function refuseInnerClass(place: Place, inner: InnerClass): never {
 
 /** `amal.zip` is named `amal`, unless there is also `amal` or `amal.py`. A report `amal.pdf` belongs to it. */
 function toSubmissions(
-  entries: readonly Entry[],
+  entries: readonly DirectoryEntry[],
   exported: readonly Submission[],
   folder: string | undefined,
 ): readonly Submission[] {

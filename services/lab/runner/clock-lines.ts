@@ -16,7 +16,7 @@ export const isAboutClocks = ({ election, mutex, tuning, timeline }: Scenario): 
   timeline.some(({ verb }) => ['clock', 'lie', 'scramble', 'commit'].includes(verb));
 
 /** Returns a function that takes each event, and gives its line if it has one. */
-export function createClockTeller(scenario: Scenario, style: Style): (event: HistoryEvent) => string | undefined {
+export function createClockExplainer(scenario: Scenario, style: Style): (event: HistoryEvent) => string | undefined {
   const { nameOf, listNodes, formatSigned } = style;
   const { average = 'gamma', firstRound } = scenario.tuning?.berkeley ?? {};
   const told = new Map<string, string>();

@@ -7,7 +7,7 @@ import { sentenceOf } from '../../../shared/runtime/sentences/events.ts';
 import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
 import { Reclaims } from '../../../shared/runtime/sentences/reclaims.ts';
 import { configOf, type RunStart } from '../../../shared/scenarios/scenario.ts';
-import { createClockTeller, isAboutClocks } from './clock-lines.ts';
+import { createClockExplainer, isAboutClocks } from './clock-lines.ts';
 
 export interface Line {
   readonly trueUs: number;
@@ -27,7 +27,7 @@ export class EventLines {
   readonly #run: RunStart;
   readonly #style: Style;
   readonly #stateOf: (node: NodeId) => NodeState;
-  readonly #tellClocks: ReturnType<typeof createClockTeller> | undefined;
+  readonly #tellClocks: ReturnType<typeof createClockExplainer> | undefined;
   /** In the order of the history. */
   readonly #lines = new Set<Line>();
   readonly #topics = new Map<Topic, Line[]>();
@@ -45,7 +45,7 @@ export class EventLines {
     this.#style = style;
     this.#hasWorkload = configOf(scenario, 'member').mutex?.workload.think !== 'off';
     this.#stateOf = stateOf;
-    this.#tellClocks = isAboutClocks(scenario) ? createClockTeller(scenario, style) : undefined;
+    this.#tellClocks = isAboutClocks(scenario) ? createClockExplainer(scenario, style) : undefined;
     this.#requests = new Map(
       scenario.nodes.map(({ id, name }) => [id, enters.filter(({ node }) => node === name).map(({ at }) => from + at)]),
     );

@@ -11,7 +11,7 @@ import {
   describeWaiting,
   explainWaits,
 } from '../../../shared/monitor/sentences/waits.ts';
-import { castOf } from '../../../shared/monitor/steps/cast.ts';
+import { labelNodes } from '../../../shared/monitor/steps/node-labels.ts';
 import { countsAsActive } from '../../../shared/runtime/faults/active-link-faults.ts';
 import { expandTimeline } from '../../../shared/runtime/faults/intervals.ts';
 import { isLinkFault } from '../../../shared/runtime/faults/types.ts';
@@ -37,12 +37,12 @@ export function findLastWaits(run: RunStart, journal: RunJournal): Waits | undef
   );
   const atUs = endOf(run);
   const linkFaults = [...facts.linkFaultsAt(atUs), ...planned];
-  return findWaits(facts, { atUs, algorithm, linkFaults, stateOf, nameOf: castOf(scenario.nodes).nameOf });
+  return findWaits(facts, { atUs, algorithm, linkFaults, stateOf, nameOf: labelNodes(scenario.nodes).nameOf });
 }
 
 export function listHolders({ scenario }: RunStart, { writer }: RunJournal): readonly string[] {
   const holders = [...writer.lockFacts.members.values()].filter(({ phase, isDown }) => phase === 'held' && !isDown);
-  return holders.map(({ id }) => id).map(castOf(scenario.nodes).nameOf);
+  return holders.map(({ id }) => id).map(labelNodes(scenario.nodes).nameOf);
 }
 
 /** The sender and the receiver of a message that is on its way between two members that wait for each other. */
@@ -53,7 +53,7 @@ export function findTransit(
 ): readonly [from: string, to: string] | undefined {
   // A message that a fault has lost would look the same.
   if (linkFaults.length > 0) return undefined;
-  const { nameOf } = castOf(scenario.nodes);
+  const { nameOf } = labelNodes(scenario.nodes);
   const awaits = (node: string, peer: string): boolean =>
     waits.some((one) => one.node === node && one.from.includes(peer));
   return [...writer.lockFacts.members.values()]

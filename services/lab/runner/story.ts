@@ -6,10 +6,10 @@ import { printable } from '../../../shared/core/text/printable.ts';
 import type { Change, Episode } from '../../../shared/monitor/facts/episodes.ts';
 import type { Journal } from '../../../shared/monitor/facts/journal.ts';
 import { describeChangeInFull } from '../../../shared/monitor/sentences/changes.ts';
-import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { isRunning } from '../../../shared/monitor/steps/election/diagram.ts';
-import type { Cast } from '../../../shared/monitor/steps/story.ts';
-import { tellerOf } from '../../../shared/monitor/steps/tell.ts';
+import { labelNodes } from '../../../shared/monitor/steps/node-labels.ts';
+import type { NodeLabels } from '../../../shared/monitor/steps/story.ts';
+import { explainerOf } from '../../../shared/monitor/steps/tell.ts';
 import { listConfiguredFaults } from '../../../shared/runtime/faults/active-link-faults.ts';
 import { explainLinkFault } from '../../../shared/runtime/faults/descriptions.ts';
 import { nodeOf } from '../../../shared/runtime/faults/intervals.ts';
@@ -23,7 +23,7 @@ import { isAboutClocks } from './clock-lines.ts';
 import type { EventLines, Line } from './event-lines.ts';
 
 export function styleOf({ nodes }: Scenario): Style {
-  const { nameOf } = castOf(nodes);
+  const { nameOf } = labelNodes(nodes);
   const listNodes: Style['listNodes'] = (ids) => formatAll(ids.toSorted((a, b) => a - b).map(nameOf));
   return { tense: 'past', nameOf, listNodes, formatSpan: describeDuration, formatSigned: describeSigned };
 }
@@ -47,26 +47,29 @@ export function formatStory(run: RunStart, journal: Journal, events: EventLines,
 
 function listLines(run: RunStart, journal: Journal, events: EventLines): readonly Line[] {
   const { scenario, from, hasUnknownFaults } = run;
-  const cast = castOf(scenario.nodes);
+  const nodeLabels = labelNodes(scenario.nodes);
   const commands = hasUnknownFaults ? [] : scenario.timeline;
   const keyOf = (entry: TimelineEntry): string => `${from + entry.at} ${isLinkFault(entry) ? '' : nodeOf(entry)}`;
   const isIn = (keys: ReadonlySet<string>, { trueUs, node }: Line): boolean =>
-    keys.has(`${trueUs} ${node === undefined ? '' : cast.nameOf(node)}`);
+    keys.has(`${trueUs} ${node === undefined ? '' : nodeLabels.nameOf(node)}`);
   // A change needs no line of its own if a command or a crash at the lock says the same.
   const told = new Set(commands.filter(({ verb }) => verb !== 'enter' && verb !== 'elect').map(keyOf));
-  for (const one of journal.episodes) if (one.kind === 'crash') told.add(`${one.fromUs} ${cast.nameOf(one.node)}`);
+  for (const one of journal.episodes)
+    if (one.kind === 'crash') told.add(`${one.fromUs} ${nodeLabels.nameOf(one.node)}`);
   const stops = new Set(commands.filter((entry) => suspends(entry) || takesDown(entry)).map(keyOf));
   const steps = Object.groupBy(events.lines, (line) => (isIn(stops, line) ? 'last' : 'other'));
   const start = journal.changes.find(({ kind }) => kind === 'started');
   const tellEpisodes = (isTold: (kind: Episode['kind']) => boolean): readonly Line[] =>
-    journal.episodes.filter(({ kind }) => isTold(kind)).flatMap((episode) => tellEpisode(episode, cast, scenario));
+    journal.episodes
+      .filter(({ kind }) => isTold(kind))
+      .flatMap((episode) => tellEpisode(episode, nodeLabels, scenario));
   return [
     // A node takes its steps of an instant before it is paused or killed.
     ...(steps.last ?? []),
     ...commands.map((entry) => ({ trueUs: from + entry.at, text: describeCommand(entry, scenario) })),
     ...journal.changes
       .filter((change) => change !== start && (hasUnknownFaults || change.kind !== 'command'))
-      .flatMap((change) => tellChange(change, cast))
+      .flatMap((change) => tellChange(change, nodeLabels))
       .filter((line) => !isIn(told, line)),
     ...tellEpisodes((kind) => kind !== 'overlap'),
     ...(steps.other ?? []),
@@ -81,7 +84,7 @@ function describeCommand(entry: TimelineEntry, scenario: Scenario): string {
 }
 
 /** Each node of a change gets a line with its own time. */
-function tellChange(change: Change, { nameOf }: Cast): readonly Line[] {
+function tellChange(change: Change, { nameOf }: NodeLabels): readonly Line[] {
   const { kind, fromUs, events, rejoins = [] } = change;
   // A switch and a partition are episodes too.
   if (kind === 'switched' || kind === 'partitioned') return [];
@@ -94,9 +97,9 @@ function tellChange(change: Change, { nameOf }: Cast): readonly Line[] {
   });
 }
 
-function tellEpisode(episode: Episode, cast: Cast, scenario: Scenario): readonly Line[] {
+function tellEpisode(episode: Episode, nodeLabels: NodeLabels, scenario: Scenario): readonly Line[] {
   // The entries of competing requests have their own lines.
   if (episode.kind === 'crowd' || (episode.kind === 'convergence' && !isAboutClocks(scenario))) return [];
   const label = episode.kind === 'election' && !isRunning(episode, Number.POSITIVE_INFINITY) ? 'Election: ' : '';
-  return [{ trueUs: episode.fromUs, text: label + tellerOf(episode).headline(episode, cast) }];
+  return [{ trueUs: episode.fromUs, text: label + explainerOf(episode).headline(episode, nodeLabels) }];
 }

@@ -14,8 +14,8 @@ import {
   formatOffset,
   formatWait,
   type Lesson,
+  type LessonStep,
   type Part,
-  type Step,
 } from './lesson.ts';
 
 /** The clocks are in sync if their spread is at most this. */
@@ -50,7 +50,7 @@ const offsetsOf = (
 const settledRound = 3;
 
 /** Creates a part about the first round. */
-const roundPart = (stepCount: number, describe: (context: Context, round: Round) => readonly Step[]): Part => ({
+const roundPart = (stepCount: number, describe: (context: Context, round: Round) => readonly LessonStep[]): Part => ({
   stepCount,
   explain(context) {
     const rounds = roundsOf(context);
@@ -62,7 +62,7 @@ const roundPart = (stepCount: number, describe: (context: Context, round: Round)
 
 const outlierFact = 'A clock that is far from a majority of the clocks is left out.';
 
-function describeRound(context: Context, round: Round): readonly Step[] {
+function describeRound(context: Context, round: Round): readonly LessonStep[] {
   const [polls, reports, average, adjusts, moves] = figuresOf(context, round);
   const { clocks } = round;
   return [
@@ -102,7 +102,7 @@ const outlierRule =
   'If a majority of the clocks agree, the master averages only those. A clock that is far from them is left out.';
 
 /** Explains what a round does with one faulty clock. */
-const outlierStep = (context: Context, round: Round): Step => ({
+const outlierStep = (context: Context, round: Round): LessonStep => ({
   rule: outlierRule,
   text: `The other clocks agree, so ${context.lowest.name} is left out. With it, the mean would be ${formatOffset(round.clocks.reduce((sum, { us }) => sum + us, 0) / round.clocks.length)}.`,
   ...meanOf(context, round),

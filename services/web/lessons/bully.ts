@@ -27,13 +27,13 @@ import {
   immediately,
   isDelivered,
   type Lesson,
+  type LessonStep,
   labelsOf,
   type Part,
   type Roles,
-  type Step,
 } from './lesson.ts';
 
-const leaderStep = ({ leader, members }: Roles): Step => ({
+const leaderStep = ({ leader, members }: Roles): LessonStep => ({
   text: `In the Bully algorithm, the running node with the highest id is the leader: here ${leader.label}. Each line is one node, and time runs from left to right.`,
   picture: diagramOf(members, { bars: [barOf('leads', leader.id, 'leader', 0)] }),
 });
@@ -95,7 +95,7 @@ function explainElection(context: Context): ExplainedElection | undefined {
       .map(({ id }) => id)
       .join(', ')} > id ${starter.id}`,
   ];
-  const steps: readonly Step[] = [
+  const steps: readonly LessonStep[] = [
     {
       rule: 'A node that notices that the leader is down sends ELECTION to every node with a higher id.',
       text: `${starter.label} starts an election. ${leader.label} has crashed, so the message to it is lost.`,

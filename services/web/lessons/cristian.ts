@@ -23,9 +23,9 @@ import {
   formatOffset,
   inMs,
   type Lesson,
+  type LessonStep,
   type Part,
   type Roles,
-  type Step,
 } from './lesson.ts';
 
 const cristianLesson = { minutes: 3, topic: 'clock', assignment: 'cristian', startUs: 0 } as const;
@@ -79,7 +79,9 @@ const lanesOf = ({ leader, node }: Roles) => [
 function firstFiguresOf(context: Context): ReturnType<typeof figuresOf> {
   const [decision] = decisionsIn(context.events);
   const nodes = lanesOf(context).map((lane) => ({ ...lane, name: lane.label, role: '' }));
-  return decision === undefined ? [] : figuresOf({ ...context, cast: { ...context.cast, nodes } }, decision);
+  return decision === undefined
+    ? []
+    : figuresOf({ ...context, nodeLabels: { ...context.nodeLabels, nodes } }, decision);
 }
 
 const offsetsOf = (...rows: readonly OffsetRow[]): Picture => ({
@@ -94,7 +96,7 @@ const errorOf = ({ reply, t, t1, by }: Exchange): number => t1 + by - (t + reply
 const formula = ({ t, roundTrip, t1, by }: Exchange): string =>
   `Ts + RTT / 2 = ${inMs(t)} + ${inMs(roundTrip)} / 2 = ${formatMs(t1 + by)}`;
 
-function boundStep(context: Context, exchange: Exchange): Step {
+function boundStep(context: Context, exchange: Exchange): LessonStep {
   const { roundTrip, bound } = exchange;
   return {
     rule: 'The client’s error is at most RTT / 2. This is its error bound.',
@@ -113,7 +115,7 @@ function boundStep(context: Context, exchange: Exchange): Step {
 /** Creates a part about the next exchange. */
 const exchangePart = (
   stepCount: number,
-  describe: (context: Context, exchange: Exchange) => readonly Step[],
+  describe: (context: Context, exchange: Exchange) => readonly LessonStep[],
 ): Part => ({
   stepCount,
   explain(context) {

@@ -32,11 +32,11 @@ import {
   immediately,
   isDelivered,
   type Lesson,
+  type LessonStep,
   labelsOf,
   messagesOf,
   type Part,
   type Roles,
-  type Step,
 } from './lesson.ts';
 
 export const electionLesson = {
@@ -57,7 +57,7 @@ export const findWin = ({ events }: Context, except?: LessonNode): Win | undefin
 export const countMessages = (messages: readonly Pick<Message, 'kind'>[]): string =>
   sumMessages(messages.map(messageName));
 
-export const successorQuestion = ({ leader, members }: Roles, fault: string): Step => ({
+export const successorQuestion = ({ leader, members }: Roles, fault: string): LessonStep => ({
   text: `Suppose that the leader, ${leader.label}, ${fault}. Which node leads next?`,
   options: members.map(({ label }) => label),
 });
@@ -98,7 +98,7 @@ const announcementsOf = (context: Context, { trueUs }: ConsoleEvent): readonly M
     ({ sentUs }) => Math.abs(sentUs - trueUs) < announcementUs,
   );
 
-const termStep = (context: Context): Step => ({
+const termStep = (context: Context): LessonStep => ({
   rule: 'Each leader has a term. A new leader takes a higher term number than any it has seen.',
   text: `All ${context.members.length} nodes follow ${context.leader.label}. The participant with the highest id wins. Each line is one node, and time runs from left to right.`,
   picture: diagramOf(context.members, { bars: leadersUntil(context, 0) }),
@@ -119,7 +119,7 @@ function findReunion(
   afterUs: number,
   cause: string,
   rule = 'If two nodes claim to lead, the newer term wins: the one with the higher number or, if the numbers are equal, the higher id.',
-): { readonly atUs: number; readonly step: Step } | undefined {
+): { readonly atUs: number; readonly step: LessonStep } | undefined {
   const { leader, members, node } = context;
   const settled = findState(
     context,
@@ -318,7 +318,7 @@ function sidesDiagram(roles: Roles, ...layers: readonly Layer[]): Picture {
 }
 
 const leaderCounts = ['none', 'one', 'two'];
-const partitionQuestion = (roles: Roles): Step => ({
+const partitionQuestion = (roles: Roles): LessonStep => ({
   text: `Suppose that a partition cuts ${labelsOf(minorityOf(roles))} off from the other nodes. How many leaders are there a few seconds later?`,
   options: leaderCounts,
 });
@@ -329,7 +329,7 @@ const partitionQuestion = (roles: Roles): Step => ({
  */
 const partitionPart = (
   stepCount: number,
-  describe: (context: Context, win: Win, answer: string) => readonly Step[] | undefined,
+  describe: (context: Context, win: Win, answer: string) => readonly LessonStep[] | undefined,
 ): Part => ({
   commands(roles) {
     const minority = minorityOf(roles).map(({ name }) => name);

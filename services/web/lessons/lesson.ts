@@ -14,7 +14,7 @@ import { formatterFor } from '../../../shared/monitor/sentences/arithmetic.ts';
 import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
 import { assignHues, ledgerHue } from '../../../shared/monitor/steps/hues.ts';
 import type { LessonNode, Picture } from '../../../shared/monitor/steps/pictures.ts';
-import type { Cast } from '../../../shared/monitor/steps/story.ts';
+import type { NodeLabels } from '../../../shared/monitor/steps/story.ts';
 import type { AssignmentName, exampleNames } from '../../../shared/teaching/assignments/types.ts';
 import type { OperatorCommand } from '../data/control/commands.ts';
 import type { Message } from '../data/history/messages.ts';
@@ -30,7 +30,7 @@ export interface Roles {
   readonly second: LessonNode;
   readonly lowest: LessonNode;
   readonly members: readonly LessonNode[];
-  readonly cast: Cast;
+  readonly nodeLabels: NodeLabels;
   readonly setup: SetupView;
   /** Finds any node by its id or its name. Throws if there is none, because that is a mistake in the lesson. */
   readonly node: (idOrName: unknown) => LessonNode;
@@ -48,7 +48,7 @@ export interface Context extends Roles {
 }
 
 /** One screen of a lesson. */
-export interface Step {
+export interface LessonStep {
   /** The rule of the algorithm that this step teaches. It holds in every run. */
   readonly rule?: string;
   /** What happened in this run, or a question. */
@@ -66,7 +66,7 @@ export interface Step {
 /** The steps about something that has happened, and the time at which it ended. */
 export interface Explanation {
   readonly atUs: number;
-  readonly steps: readonly Step[];
+  readonly steps: readonly LessonStep[];
 }
 
 export interface Part {
@@ -122,7 +122,7 @@ export function assignRoles({ nodes, leader, setup }: StateView): Roles | undefi
     second,
     lowest,
     members,
-    cast: { nodes: all, nameOf: (id) => node(id).name },
+    nodeLabels: { nodes: all, nameOf: (id) => node(id).name },
     setup,
     node,
   };
@@ -149,7 +149,7 @@ export const explainPart = (
   });
 
 /** Creates a part that waits for nothing. */
-export const immediately = (stepCount: number, describe: (context: Context) => readonly Step[]): Part => ({
+export const immediately = (stepCount: number, describe: (context: Context) => readonly LessonStep[]): Part => ({
   stepCount,
   explain: (context) => ({ atUs: context.sinceUs, steps: describe(context) }),
 });
@@ -184,13 +184,16 @@ const answerUs = 100_000;
 
 /** The pictures and calculations that Step through has for a correction of clocks, one item for each of its steps. */
 export function figuresOf(
-  { events, messages, states, cast }: Context,
+  { events, messages, states, nodeLabels }: Context,
   decision: Decision,
-): readonly Pick<Step, 'picture' | 'working'>[] {
+): readonly Pick<LessonStep, 'picture' | 'working'>[] {
   const untilUs = decision.event.trueUs + answerUs;
   const limits = (states.at(-1) as TimedState).state.clockLimits;
   const correction = correctionOf(decision, { events, messages, absences: [], frozen: [], limits, untilUs });
-  return explainCorrection(correction, cast).story.steps.map(({ picture, working = [] }) => ({ picture, working }));
+  return explainCorrection(correction, nodeLabels).story.steps.map(({ picture, working = [] }) => ({
+    picture,
+    working,
+  }));
 }
 
 export const isDelivered = ({ outcome }: Pick<Message, 'outcome'>): boolean => outcome === 'received';

@@ -42,7 +42,7 @@ export const lockLesson = {
 } as const;
 
 /** One finished use of the lock. `timestamp` is the Lamport time of its request. */
-export interface Entry {
+export interface LockUse {
   readonly node: number;
   readonly timestamp: number;
   readonly requestedUs: number;
@@ -51,9 +51,9 @@ export interface Entry {
 }
 
 /** Returns the entries in the order in which they began. */
-export function entriesOf(context: Context): readonly Entry[] {
+export function entriesOf(context: Context): readonly LockUse[] {
   const requests = context.events.filter((event) => event.kind === 'mutex.requested');
-  const entries = requests.flatMap(({ node, seq, trueUs, request, timestamp }): readonly Entry[] => {
+  const entries = requests.flatMap(({ node, seq, trueUs, request, timestamp }): readonly LockUse[] => {
     const next = (wanted: 'mutex.entered' | 'mutex.exited') =>
       findEvent(context, wanted, context.node(node), (e) => e.seq > seq && e.request === request);
     const entered = next('mutex.entered');
@@ -64,14 +64,14 @@ export function entriesOf(context: Context): readonly Entry[] {
   return entries.toSorted((a, b) => a.enteredUs - b.enteredUs);
 }
 
-export const insideBar = ({ node, enteredUs }: Entry, untilUs?: number): Bar =>
+export const insideBar = ({ node, enteredUs }: LockUse, untilUs?: number): Bar =>
   barOf('inside', node, 'enters', enteredUs, untilUs);
 
 /** The members around the coordinator's queue, with the holder of `entry` inside. */
 function queuePicture(
   { members, leader, node }: Roles,
-  entry: Entry,
-  queued: readonly Entry[],
+  entry: LockUse,
+  queued: readonly LockUse[],
   messages: readonly Message[],
 ): RingPicture {
   const nodes = members.map((member): RingPicture['nodes'][number] => {
@@ -124,7 +124,7 @@ export const contentionLesson: Lesson = {
         const isRequest = ({ kind }: Message): boolean => purposeOf(kind) === 'request';
         const requests = { arrows: arrowsOf(sentIn(fromUs, first.exitedUs - 1).filter(isRequest)) };
         const handOver = sentIn(leaver.exitedUs, next.enteredUs).filter((message) => !isRequest(message));
-        const queuedBehind = ({ enteredUs, exitedUs }: Entry): readonly Entry[] =>
+        const queuedBehind = ({ enteredUs, exitedUs }: LockUse): readonly LockUse[] =>
           served.filter((other) => other.enteredUs > enteredUs && other.requestedUs < exitedUs);
         const staysMs = served.map(({ enteredUs, exitedUs }) => Math.floor((exitedUs - enteredUs) / 1_000));
         const sumMs = staysMs.reduce((a, b) => a + b);

@@ -5,7 +5,7 @@ import { diagramOf, type Layer, markAt, type Picture, withoutIds } from '../../.
 import { nameLesson } from '../../../shared/teaching/lesson-titles.ts';
 import { type StampedEvent, stampEvents } from '../data/analysis/logical-time.ts';
 import { logicalTimeCluster } from './clusters.ts';
-import { type Context, findState, formatWait, type Lesson, type Step } from './lesson.ts';
+import { type Context, findState, formatWait, type Lesson, type LessonStep } from './lesson.ts';
 
 /** One node sends two requests, and receives two replies. */
 const messageCount = 4;
@@ -13,7 +13,7 @@ const messageCount = 4;
 const precedes = (a: StampedEvent, b: StampedEvent): boolean => happenedBefore(a.vector, b.vector);
 const areConcurrent = (a: StampedEvent, b: StampedEvent): boolean => !precedes(a, b) && !precedes(b, a);
 
-function describeRun(context: Context, events: readonly StampedEvent[]): readonly Step[] | undefined {
+function describeRun(context: Context, events: readonly StampedEvent[]): readonly LessonStep[] | undefined {
   const receipts = events.flatMap((receipt) => (receipt.send ? [{ receipt, send: receipt.send }] : []));
   const first = receipts[0];
   const last = receipts[messageCount - 1];

@@ -3,13 +3,13 @@
  * the first render.
  */
 import { signal } from '@preact/signals';
-import type { Lesson, Roles, Step } from './lesson.ts';
+import type { Lesson, LessonStep, Roles } from './lesson.ts';
 
 export interface LessonProgress {
   readonly lesson: Lesson;
   readonly roles: Roles;
   /** The steps of the finished parts. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly LessonStep[];
   /** The user's choices, by the index of their question. */
   readonly predictions: Readonly<Record<number, string>>;
   /** The displayed step. The index after the last step waits for the next part, or ends the lesson if there is none. */

@@ -12,15 +12,15 @@ import {
   immediately,
   isDelivered,
   type Lesson,
+  type LessonStep,
   labelsOf,
   messagesOf,
-  type Step,
 } from './lesson.ts';
-import { type Entry, entriesOf, insideBar, lockLesson } from './locks.ts';
+import { entriesOf, insideBar, type LockUse, lockLesson } from './locks.ts';
 
 const algorithm = 'ricart-agrawala';
 
-type Request = Pick<Entry, 'node' | 'timestamp' | 'requestedUs'>;
+type Request = Pick<LockUse, 'node' | 'timestamp' | 'requestedUs'>;
 
 const stampOf = ({ timestamp, node }: Request): string => `(${timestamp},\u00a0${node})`;
 
@@ -45,7 +45,7 @@ function exchangeOf(
 const requestArrows = (context: Context, request: Request) =>
   arrowsOf(exchangeOf(context, request).requests, () => `REQUEST ${stampOf(request)}`);
 
-function describeEntry(context: Context, entry: Entry): readonly Step[] {
+function describeEntry(context: Context, entry: LockUse): readonly LessonStep[] {
   const { members, node } = context;
   const { requests, replies } = exchangeOf(context, entry);
   const { label } = node(entry.node);
@@ -73,10 +73,10 @@ function describeEntry(context: Context, entry: Entry): readonly Step[] {
 }
 
 /** `first` has the earlier request, and defers its reply to `next`. */
-function describeConflict(context: Context, first: Entry, next: Entry): readonly Step[] | undefined {
+function describeConflict(context: Context, first: LockUse, next: LockUse): readonly LessonStep[] | undefined {
   const winner = context.node(first.node);
   const loser = context.node(next.node);
-  const between = (entry: Entry, other: Entry): readonly (Message | undefined)[] => {
+  const between = (entry: LockUse, other: LockUse): readonly (Message | undefined)[] => {
     const { requests, replies } = exchangeOf(context, entry);
     return [requests.find(({ to }) => to === other.node), replies.find(({ from }) => from === other.node)];
   };

@@ -7,7 +7,7 @@ import { element, escapeXml } from '../../../shared/diagrams/markup.ts';
 import { lightPalette } from '../../../shared/diagrams/palette.ts';
 import type { Picture } from '../../../shared/monitor/steps/pictures.ts';
 import { discussions, type Mistake } from './discussions.ts';
-import type { Lesson, Step } from './lesson.ts';
+import type { Lesson, LessonStep } from './lesson.ts';
 
 interface Painter {
   /** Returns the markup of a picture, which needs `styles`. */
@@ -43,7 +43,9 @@ const list = (items: readonly string[]): string =>
  * Each question, and the step that answers it. A question without a picture gets the one that was on the screen, unless
  * that could give an earlier answer away.
  */
-const predictionsIn = (steps: readonly Step[]): readonly { readonly question: Step; readonly solution: Step }[] =>
+const predictionsIn = (
+  steps: readonly LessonStep[],
+): readonly { readonly question: LessonStep; readonly solution: LessonStep }[] =>
   steps.flatMap((step, i) => {
     const solution = step.options && steps.slice(i + 1).find(({ answer }) => answer !== undefined);
     const earlier = steps.slice(0, i);
@@ -51,7 +53,7 @@ const predictionsIn = (steps: readonly Step[]): readonly { readonly question: St
     return solution ? [{ question: { ...(picture && { picture }), ...step }, solution }] : [];
   });
 
-function writeQuestion({ rule, text, picture, options = [] }: Step, draw: Painter['draw']): string {
+function writeQuestion({ rule, text, picture, options = [] }: LessonStep, draw: Painter['draw']): string {
   const boxes = options.map((option) => element('span', {}, `☐ ${escapeXml(option)}`));
   return [
     paragraph(rule === undefined ? text : `${rule} ${text}`),
@@ -60,7 +62,7 @@ function writeQuestion({ rule, text, picture, options = [] }: Step, draw: Painte
   ].join('');
 }
 
-const writeSolution = ({ answer = '', text, working = [] }: Step, mistake: Mistake | undefined): string =>
+const writeSolution = ({ answer = '', text, working = [] }: LessonStep, mistake: Mistake | undefined): string =>
   [
     `<p>Answer: <strong>${escapeXml(answer)}</strong>. ${prose(text)}</p>`,
     ...working.map(paragraph),
@@ -69,7 +71,7 @@ const writeSolution = ({ answer = '', text, working = [] }: Step, mistake: Mista
 
 export function writeSheet(
   { name, title, assignment }: Lesson,
-  steps: readonly Step[],
+  steps: readonly LessonStep[],
   { draw, styles }: Painter,
 ): string {
   const predictions = predictionsIn(steps);

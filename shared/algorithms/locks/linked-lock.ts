@@ -51,7 +51,7 @@ interface LinkedLockTypes {
   readonly event: MutexEvent | Recovered;
 }
 export type LockStep = Transition<MutexState, Effect<LinkedLockTypes>>;
-interface Entry {
+interface EntryResult {
   readonly state: MutexState;
   readonly token: FencingToken | null;
   readonly skipped: readonly NodeId[];
@@ -81,7 +81,7 @@ export interface LinkedLock {
    * Enters the critical section if the lock allows it. Returns the fencing token, and the peers whose permission is
    * missing but for which `maySkip` is true.
    */
-  enter(state: MutexState, now: Reading, maySkip: (id: NodeId) => boolean): Entry | undefined;
+  enter(state: MutexState, now: Reading, maySkip: (id: NodeId) => boolean): EntryResult | undefined;
   /** The term of the current fencing tokens, as far as this node knows. */
   term(state: MutexState): Term | undefined;
   /** Sets the links' timers. Called at the end of each step. */

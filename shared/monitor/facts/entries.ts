@@ -4,7 +4,7 @@ import type { NodeState, SilentState } from '../../core/node-state.ts';
 import type { MessageRowOutcome } from './message-outcomes.ts';
 import type { CommandNote, ConsoleEvent, SetupView } from './records.ts';
 
-export interface Entry {
+export interface JournalEntry {
   /** An entry keeps its number while it grows. */
   readonly id: number;
   readonly fromUs: number;
@@ -16,7 +16,7 @@ export type NodeChangeKind = 'started' | 'crashed' | 'stopped' | 'restarted' | '
  * One action of the user, or something that happened to nodes without one. Its kind is what the nodes' events show, and
  * `command` as long as they show nothing. `stalled` is a time in which nodes did not run, and that only they noticed.
  */
-export interface Change extends Entry {
+export interface Change extends JournalEntry {
   readonly kind:
     | NodeChangeKind
     | 'stalled'
@@ -75,7 +75,7 @@ export interface Cut {
   readonly to: readonly number[];
 }
 
-export interface EpisodeOf<Kind extends string> extends Entry {
+export interface EpisodeOf<Kind extends string> extends JournalEntry {
   readonly kind: Kind;
   /** The time of its last step so far. */
   readonly toUs: number;

@@ -7,9 +7,9 @@ import type {
   Change,
   ClockSample,
   CloseUp,
-  Entry,
   Episode,
   EpisodeKind,
+  JournalEntry,
   JournalPart,
   OffsetCurve,
 } from './episodes.ts';
@@ -48,14 +48,14 @@ export interface JournalUpdate extends JournalPart {
   readonly droppedEpisodes?: number;
 }
 
-const byTime = (a: Entry, b: Entry): number => a.fromUs - b.fromUs || a.id - b.id;
+const byTime = (a: JournalEntry, b: JournalEntry): number => a.fromUs - b.fromUs || a.id - b.id;
 const canCauseOthers = ({ kind }: Episode): number => Number(kind === 'switch' || kind === 'partition');
 /** The order in which two kinds of episode are noticed differs between a live cluster and its recording. */
 const byTimeAndKind = (a: Episode, b: Episode): number =>
   a.fromUs - b.fromUs || canCauseOthers(b) - canCauseOthers(a) || a.kind.localeCompare(b.kind) || a.id - b.id;
 
 /** Returns the list with the `added` entries in place of their earlier forms. */
-function withEntries<E extends Entry>(entries: readonly E[], added: readonly E[]): E[] {
+function withEntries<E extends JournalEntry>(entries: readonly E[], added: readonly E[]): E[] {
   const ids = new Set(added.map(({ id }) => id));
   return [...entries.filter(({ id }) => !ids.has(id)), ...added];
 }

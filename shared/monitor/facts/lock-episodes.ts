@@ -69,7 +69,7 @@ export interface Crash extends EpisodeOf<'crash'>, LockRecord {
 }
 
 /** The members were told to request the lock. At `fromUs`, at most one was neither waiting nor inside. */
-export interface Crowd extends EpisodeOf<'crowd'>, LockRecord {
+export interface Contention extends EpisodeOf<'crowd'>, LockRecord {
   /** The competing entries. */
   readonly own: readonly LockEntry[];
 }
@@ -82,7 +82,7 @@ export interface Overlap extends EpisodeOf<'overlap'>, LockRecord {
   readonly isPartitioned: boolean;
 }
 
-export type LockEpisode = Crash | Crowd | Overlap;
+export type LockEpisode = Crash | Contention | Overlap;
 
 /** Entries are too frequent for the journal. The Lock view cuts one from the page's last minute. */
 export interface OrdinaryEntry extends LockRecord {

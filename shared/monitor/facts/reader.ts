@@ -1,6 +1,6 @@
 /** Remembers what one viewer has received of a journal. */
 
-import type { Entry } from './episodes.ts';
+import type { JournalEntry } from './episodes.ts';
 import type { Journal, JournalUpdate, LiveRun } from './journal.ts';
 
 export class JournalReader {
@@ -40,7 +40,7 @@ export class JournalReader {
     return { episodeIds, droppedEpisodes };
   }
 
-  #takeUnsent<E extends Entry>(entries: readonly E[]): readonly E[] {
+  #takeUnsent<E extends JournalEntry>(entries: readonly E[]): readonly E[] {
     // An unchanged list needs no search.
     if (this.#sent.has(entries)) return [];
     const unsent = entries.filter((entry) => !this.#sent.has(entry));

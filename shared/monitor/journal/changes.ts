@@ -8,7 +8,7 @@ import { type EventOf, type HistoryEvent, isMessageEvent } from '../../runtime/h
 import { type Change, givenUsOf } from '../facts/episodes.ts';
 import { type CommandNote, type ConsoleEvent, type ConsoleEventOf, toRecord } from '../facts/records.ts';
 import { AwaitedEffects, effectsOf } from './awaited-effects.ts';
-import type { Cutter, RecentPast } from './recent-past.ts';
+import type { Extractor, RecentPast } from './recent-past.ts';
 
 /** The nodes of a busy machine start this far apart. */
 const sameStartUs = 10_000_000;
@@ -17,7 +17,7 @@ const reportUs = 150_000;
 /** A console notices a longer stall, unless it did not run itself. */
 const minStallUs = 1_500_000;
 
-export class ChangeCutter implements Cutter {
+export class ChangeExtractor implements Extractor {
   readonly #past: RecentPast;
   readonly #awaited = new AwaitedEffects();
   /** The commands that have no result yet, by their numbers. */

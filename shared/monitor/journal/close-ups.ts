@@ -5,7 +5,7 @@ import type { TrueTime } from '../../core/time.ts';
 import type { HistoryEvent } from '../../runtime/history.ts';
 import { type ClockSegment, errorAt } from '../../runtime/oracle.ts';
 import type { CloseUp, Corner } from '../facts/episodes.ts';
-import type { Cutter, RecentPast } from './recent-past.ts';
+import type { Extractor, RecentPast } from './recent-past.ts';
 
 const periodsPerCloseUp = 3;
 /** The first round after a change may have more to correct. The next one comes no sooner than this. */
@@ -23,7 +23,7 @@ interface Recording {
   lastDecisionUs: number;
 }
 
-export class CloseUpCutter implements Cutter {
+export class CloseUpExtractor implements Extractor {
   readonly #past: RecentPast;
   readonly #segments = new Map<number, ClockSegment>();
   /** The journal's changes when the cluster was last disturbed, and the first decision since then. */

@@ -19,7 +19,7 @@ import { toRecord } from '../facts/records.ts';
 import { correctionOf, decisionsIn, hasFailed, isLargeAdjustment, lookBackOf, movedUsOf } from './corrections.ts';
 import { messagesIn } from './messages.ts';
 import { absencesBetween } from './periods.ts';
-import type { Cutter, RecentPast } from './recent-past.ts';
+import type { Extractor, RecentPast } from './recent-past.ts';
 import { AdjustmentSizes, RoundCounter } from './round-counter.ts';
 
 /** The time between two samples of an episode, and between two samples at other times. */
@@ -62,7 +62,7 @@ function withCorrection(corrections: readonly Correction[], next: Correction): r
   return [...kept.filter(({ kind }) => kind === 'round'), ...kept.filter(({ kind }) => kind !== 'round')];
 }
 
-export class ConvergenceCutter implements Cutter {
+export class ConvergenceExtractor implements Extractor {
   readonly #past: RecentPast;
   readonly #segments = new Map<number, ClockSegment>();
   /** The nodes that have been in a sample. */

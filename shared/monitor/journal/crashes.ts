@@ -13,7 +13,7 @@ import { isAboutLock, isGrant, purposeOf } from '../lock/facts.ts';
 import { findWaits } from '../lock/find-waits.ts';
 import { entriesBetween, findRecovery, isRecovery, never } from './lock-record.ts';
 import type { Draft, LockRecorder } from './lock-recorder.ts';
-import type { Cutter, RecentPast } from './recent-past.ts';
+import type { Extractor, RecentPast } from './recent-past.ts';
 
 /** One crash and its restart have about eight steps. Later ones come from faults that were already active. */
 const maxSteps = 12;
@@ -36,7 +36,7 @@ interface Followed {
   interruptedUs?: number;
 }
 
-export class CrashCutter implements Cutter {
+export class CrashExtractor implements Extractor {
   readonly #past: RecentPast;
   readonly #recorder: LockRecorder;
   readonly #crashes = new Map<number, Followed>();

@@ -26,7 +26,7 @@ const returnKinds: readonly Change['kind'][] = ['started', 'restarted', 'resumed
 const returnReasons: readonly Reason['kind'][] = ['no-leader', 'lower-leader', 'stalled'];
 const healReasons: readonly Reason['kind'][] = ['lower-leader', 'majority-reachable'];
 
-export class ElectionCutter {
+export class ElectionExtractor {
   readonly #past: RecentPast;
   #episode: Election | undefined;
   /** What `#episode` was made from. */

@@ -9,8 +9,8 @@
 import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
 import { type Change, type Cut, givenUsOf } from '../facts/episodes.ts';
 import { type CommandNote, type ConsoleEvent, toRecord } from '../facts/records.ts';
-import type { ChangeCutter } from './changes.ts';
-import type { Cutter, RecentPast } from './recent-past.ts';
+import type { ChangeExtractor } from './changes.ts';
+import type { Extractor, RecentPast } from './recent-past.ts';
 
 /** Most nodes record a command within this time. */
 const commandUs = 200_000;
@@ -44,9 +44,9 @@ function countUntilRepeat(events: readonly Shaped[]): number {
 /** Gets each change of the cuts, with the links that are cut from then on. A change comes again if it grows. */
 type OnCut = (change: Change, cuts: readonly Cut[]) => void;
 
-export class LinkChangeCutter implements Cutter {
+export class LinkChangeExtractor implements Extractor {
   readonly #past: RecentPast;
-  readonly #changes: ChangeCutter;
+  readonly #changes: ChangeExtractor;
   readonly #onCut: OnCut;
   #active: readonly Fault[] = [];
   #pending: Shaped[] = [];
@@ -56,7 +56,7 @@ export class LinkChangeCutter implements Cutter {
   /** From the first command on, the nodes' own records only repeat the commands. */
   #hasCommands = false;
 
-  constructor(past: RecentPast, changes: ChangeCutter, onCut: OnCut) {
+  constructor(past: RecentPast, changes: ChangeExtractor, onCut: OnCut) {
     this.#past = past;
     this.#changes = changes;
     this.#onCut = onCut;

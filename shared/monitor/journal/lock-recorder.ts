@@ -11,10 +11,10 @@ import type { Change, LockEntry, LockEpisode, LockRecord, LockStep, Span } from 
 import { purposeOf } from '../lock/facts.ts';
 import { cutRecord, entriesBetween, hasEnded, isSameEntry, type LockSource, never, recoveryOf } from './lock-record.ts';
 import { messagesIn } from './messages.ts';
-import type { Cutter, RecentPast } from './recent-past.ts';
+import type { Extractor, RecentPast } from './recent-past.ts';
 import { presenceKinds } from './recent-past.ts';
 
-/** What a cutter knows of an episode. */
+/** What an extractor knows of an episode. */
 export type Draft<E = LockEpisode> = E extends LockEpisode ? Omit<E, Exclude<keyof LockRecord, 'algorithm'>> : never;
 
 interface Recording {
@@ -48,7 +48,7 @@ function isLockMessage(event: HistoryEvent): boolean {
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-export class LockRecorder implements Cutter {
+export class LockRecorder implements Extractor {
   /** The step of the newest event, if that is no part of an ordinary entry. */
   recovery: LockStep | undefined;
   readonly #reclaims = new Reclaims();
@@ -88,7 +88,7 @@ export class LockRecorder implements Cutter {
     this.#hasNews = true;
   }
 
-  /** Call this after the cutters have advanced. */
+  /** Call this after the extractors have advanced. */
   updateRecords(atUs: number): void {
     for (const [id, recording] of this.#recordings) {
       const { draft, span, record, isFollowed } = recording;

@@ -4,9 +4,9 @@ import type { HistoryEvent } from '../../runtime/history.ts';
 import type { Overlap } from '../facts/episodes.ts';
 import { entriesBetween, hasEnded, isInside } from './lock-record.ts';
 import type { Draft, LockRecorder } from './lock-recorder.ts';
-import type { Cutter, RecentPast } from './recent-past.ts';
+import type { Extractor, RecentPast } from './recent-past.ts';
 
-export class OverlapCutter implements Cutter {
+export class OverlapExtractor implements Extractor {
   readonly #past: RecentPast;
   readonly #recorder: LockRecorder;
   #overlap: Draft<Overlap> | undefined;

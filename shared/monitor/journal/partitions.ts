@@ -4,11 +4,11 @@ import { type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
 import type { Change, Cut, Partition, PartitionOutline, Period } from '../facts/episodes.ts';
 import { toRecord } from '../facts/records.ts';
 import { absencesBetween, leadersBetween } from './periods.ts';
-import { type Cutter, presenceKinds, type RecentPast } from './recent-past.ts';
+import { type Extractor, presenceKinds, type RecentPast } from './recent-past.ts';
 
 const maxEvents = 200;
 
-export class PartitionCutter implements Cutter {
+export class PartitionExtractor implements Extractor {
   readonly #past: RecentPast;
   #episode: Partition | undefined;
 

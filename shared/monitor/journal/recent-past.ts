@@ -1,4 +1,4 @@
-/** What the cutters of episodes know of the last minutes, and the journal into which they write. */
+/** What the extractors of episodes know of the last minutes, and the journal into which they write. */
 
 import type { NodeId } from '../../core/protocol.ts';
 import { type ClockLimits, type ConfiguredClocks, clockLimitsOf } from '../../runtime/clock-limits.ts';
@@ -25,7 +25,7 @@ export class RecentPast {
   readonly nodes: readonly JournalNode[];
   readonly members: readonly NodeId[];
   readonly bars = new ObservedBars(barRetentionUs);
-  /** The cutters see the lock as it was before each event. */
+  /** The extractors see the lock as it was before each event. */
   readonly lock: LockFacts;
   readonly clockSettings: ConfiguredClocks;
   /** The algorithms of the newest switch, or those with which the cluster started. */
@@ -95,7 +95,7 @@ export class RecentPast {
 export const presenceKinds: readonly string[] = ['node.started', 'node.stopped', 'node.silent', 'node.heard'];
 
 /** Cuts one kind of episode, or of change, out of a history. */
-export interface Cutter {
+export interface Extractor {
   /** Takes each event after `RecentPast` has. */
   observe?(event: HistoryEvent): void;
   /** No more events up to `atUs` are expected. */

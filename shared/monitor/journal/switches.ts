@@ -7,19 +7,19 @@ import { choiceOf, isSameChoice } from '../../runtime/node/setup.ts';
 import type { Switch } from '../facts/episodes.ts';
 import type { SetupView } from '../facts/records.ts';
 import { toRecord } from '../facts/records.ts';
-import type { ChangeCutter } from './changes.ts';
+import type { ChangeExtractor } from './changes.ts';
 import { absencesBetween } from './periods.ts';
-import type { Cutter, RecentPast } from './recent-past.ts';
+import type { Extractor, RecentPast } from './recent-past.ts';
 
-export class SwitchCutter implements Cutter {
+export class SwitchExtractor implements Extractor {
   readonly #past: RecentPast;
-  readonly #changes: ChangeCutter;
+  readonly #changes: ChangeExtractor;
   /** The algorithms of each node that has switched, and those of the others. */
   readonly #setups = new Map<number, SetupView>();
   #firstSetup: SetupView | null = null;
   #episode: Switch | undefined;
 
-  constructor(past: RecentPast, changes: ChangeCutter) {
+  constructor(past: RecentPast, changes: ChangeExtractor) {
     this.#past = past;
     this.#changes = changes;
   }

@@ -13,59 +13,59 @@ import type { Journal } from '../facts/journal.ts';
 import { type ConsoleEvent, toRecord } from '../facts/records.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 import type { LockFacts, LockSettings } from '../lock/facts.ts';
-import { ChangeCutter } from './changes.ts';
-import { CloseUpCutter } from './close-ups.ts';
-import { ConvergenceCutter } from './convergences.ts';
-import { CrashCutter } from './crashes.ts';
-import { CrowdCutter } from './crowds.ts';
-import { ElectionCutter } from './elections.ts';
-import { LinkChangeCutter } from './link-changes.ts';
+import { ChangeExtractor } from './changes.ts';
+import { CloseUpExtractor } from './close-ups.ts';
+import { ContentionExtractor } from './contention.ts';
+import { ConvergenceExtractor } from './convergences.ts';
+import { CrashExtractor } from './crashes.ts';
+import { ElectionExtractor } from './elections.ts';
+import { LinkChangeExtractor } from './link-changes.ts';
 import { LockRecorder } from './lock-recorder.ts';
 import { isInOutline } from './outline.ts';
-import { OverlapCutter } from './overlaps.ts';
-import { PartitionCutter } from './partitions.ts';
-import { type Cutter, type JournalNode, RecentPast } from './recent-past.ts';
-import { SwitchCutter } from './switches.ts';
+import { OverlapExtractor } from './overlaps.ts';
+import { PartitionExtractor } from './partitions.ts';
+import { type Extractor, type JournalNode, RecentPast } from './recent-past.ts';
+import { SwitchExtractor } from './switches.ts';
 
-/** The cutters see the time pass in steps of this length. They are the same however often the caller advances. */
+/** The extractors see the time pass in steps of this length. They are the same however often the caller advances. */
 const stepUs = 100_000;
 
 export class JournalWriter {
   readonly lockFacts: LockFacts;
   readonly #past: RecentPast;
-  readonly #convergences: ConvergenceCutter;
-  readonly #elections: ElectionCutter;
+  readonly #convergences: ConvergenceExtractor;
+  readonly #elections: ElectionExtractor;
   readonly #recorder: LockRecorder;
-  readonly #changes: ChangeCutter;
-  readonly #links: LinkChangeCutter;
-  readonly #crowds: CrowdCutter;
-  readonly #cutters: readonly Cutter[];
+  readonly #changes: ChangeExtractor;
+  readonly #links: LinkChangeExtractor;
+  readonly #contention: ContentionExtractor;
+  readonly #extractors: readonly Extractor[];
   #nextStepUs = 0;
   #isContinued = false;
 
   constructor(nodes: readonly JournalNode[], lock: LockSettings, clocks: ConfiguredClocks) {
     const past = new RecentPast(nodes, lock, clocks);
-    const changes = new ChangeCutter(past);
-    const partitions = new PartitionCutter(past);
+    const changes = new ChangeExtractor(past);
+    const partitions = new PartitionExtractor(past);
     this.lockFacts = past.lock;
     this.#past = past;
     this.#changes = changes;
-    this.#links = new LinkChangeCutter(past, changes, (change, cuts) => partitions.recordCuts(change, cuts));
-    this.#convergences = new ConvergenceCutter(past);
-    this.#elections = new ElectionCutter(past);
+    this.#links = new LinkChangeExtractor(past, changes, (change, cuts) => partitions.recordCuts(change, cuts));
+    this.#convergences = new ConvergenceExtractor(past);
+    this.#elections = new ElectionExtractor(past);
     this.#recorder = new LockRecorder(past);
-    this.#crowds = new CrowdCutter(past, this.#recorder);
-    this.#cutters = [
+    this.#contention = new ContentionExtractor(past, this.#recorder);
+    this.#extractors = [
       changes,
       this.#links,
       partitions,
-      new SwitchCutter(past, changes),
+      new SwitchExtractor(past, changes),
       this.#convergences,
-      new CloseUpCutter(past),
+      new CloseUpExtractor(past),
       this.#recorder,
-      new CrashCutter(past, this.#recorder),
-      this.#crowds,
-      new OverlapCutter(past, this.#recorder),
+      new CrashExtractor(past, this.#recorder),
+      this.#contention,
+      new OverlapExtractor(past, this.#recorder),
     ];
   }
 
@@ -107,7 +107,7 @@ export class JournalWriter {
     this.#pass(event.trueUs - 1);
     this.#past.add(event);
     const isComplete = event.trueUs >= this.#past.sinceUs || (this.#isContinued && isInOutline(event));
-    if (isComplete) for (const cutter of this.#cutters) cutter.observe?.(event);
+    if (isComplete) for (const extractor of this.#extractors) extractor.observe?.(event);
     else this.#convergences.observe(event);
     this.lockFacts.advance(event);
   }
@@ -120,7 +120,7 @@ export class JournalWriter {
 
   #recordCommand(note: ConsoleEvent): void {
     this.#pass(note.trueUs - 1);
-    this.#crowds.recordNote(note);
+    this.#contention.recordNote(note);
     if (note.kind === 'command.result') this.#changes.recordResult(note);
     if (note.kind !== 'command.given') return;
     if (isLinkCommandName(note.verb)) this.#links.recordCommand(note);
@@ -132,7 +132,7 @@ export class JournalWriter {
     if (atUs < this.#nextStepUs) return;
     const lastStepUs = atUs - (atUs % stepUs);
     this.#nextStepUs = lastStepUs + stepUs;
-    for (const cutter of this.#cutters) cutter.advanceTo?.(lastStepUs);
+    for (const extractor of this.#extractors) extractor.advanceTo?.(lastStepUs);
     this.#recorder.updateRecords(lastStepUs);
   }
 }

@@ -3,7 +3,7 @@
  * old one had, so a stored entry stays as it is, unless it goes on after the restart.
  */
 
-import type { Change, Convergence, Entry, Episode } from '../facts/episodes.ts';
+import type { Change, Convergence, Episode, JournalEntry } from '../facts/episodes.ts';
 import type { Journal } from '../facts/journal.ts';
 import { JournalReader } from '../facts/reader.ts';
 import type { StoredRun } from './stored-run.ts';
@@ -33,7 +33,7 @@ function joinConvergences(first: Convergence, rest: Convergence): Convergence {
   };
 }
 
-export const lastIdOf = (entries: readonly Entry[]): number => Math.max(0, ...entries.map(({ id }) => id));
+export const lastIdOf = (entries: readonly JournalEntry[]): number => Math.max(0, ...entries.map(({ id }) => id));
 
 export class Splice {
   readonly #source: Journal;

@@ -1,14 +1,14 @@
 import type { Purpose } from '../../core/descriptor.ts';
-import { catalogue, type Entry } from '../../runtime/node/catalogue.ts';
+import { type CatalogueEntry, catalogue } from '../../runtime/node/catalogue.ts';
 import type { SetupView } from '../frames/live-frames.ts';
 
 const senders = new Map(
   Object.values(catalogue).flatMap((entry) => Object.keys(entry.purposes).map((kind) => [kind, entry])),
 );
 
-export const findAlgorithm = (name: string | null | undefined): Entry | undefined => catalogue[name ?? ''];
+export const findAlgorithm = (name: string | null | undefined): CatalogueEntry | undefined => catalogue[name ?? ''];
 /** Returns the algorithm that sends this kind of message. Messages to and from the ledger belong to no algorithm. */
-export const senderOf = (kind: string): Entry | undefined => senders.get(kind);
+export const senderOf = (kind: string): CatalogueEntry | undefined => senders.get(kind);
 export const purposeOf = (kind: string): Purpose =>
   senderOf(kind)?.purposes[kind] ?? (kind === 'ledger.write' ? 'request' : 'reply');
 

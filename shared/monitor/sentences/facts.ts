@@ -1,4 +1,4 @@
-/** A fact is plain, tagged data about a run. Tellers choose the facts, tests check them, and this folder words them. */
+/** A fact is plain, tagged data about a run. Explainers choose the facts, tests check them, and this folder words them. */
 
 import type { NameOf } from '../../core/text/names.ts';
 import { convergenceWordings } from './convergence.ts';

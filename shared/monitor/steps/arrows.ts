@@ -2,7 +2,7 @@
 
 import { messageNameOf } from '../../core/message-names.ts';
 import type { NameOf } from '../../core/text/names.ts';
-import type { Step } from '../../diagrams/in-groups.ts';
+import type { DiagramStep } from '../../diagrams/in-groups.ts';
 import type { Arrow, Mark } from '../../diagrams/types.ts';
 import type { Absence, RecordedMessage } from '../facts/episodes.ts';
 import { describeFacts, type Fact } from '../sentences/facts.ts';
@@ -70,7 +70,7 @@ export function failuresOf(arrows: readonly Arrow[]): readonly Fact[] {
 }
 
 /** The marks of a group must be `StepMark`s. `cause` is a group of marks that leads to these messages in one step. */
-export function factsOf({ kind, label: name, arrows, marks }: Step, cause?: Step): readonly Fact[] {
+export function factsOf({ kind, label: name, arrows, marks }: DiagramStep, cause?: DiagramStep): readonly Fact[] {
   // Marks with the same label can stand for different steps, so they are grouped by what the node does.
   if (kind !== 'send')
     return [...Map.groupBy(marks as StepMark[], ({ does }) => does.kind).values()].map((same) => ({
@@ -87,7 +87,7 @@ export function factsOf({ kind, label: name, arrows, marks }: Step, cause?: Step
 }
 
 /** One sentence, such as `kmc sends ELECTION to mit and master.`, and more if a message does not arrive. */
-export const describeStep = (step: Step, nameOf: NameOf, cause?: Step): string =>
+export const describeStep = (step: DiagramStep, nameOf: NameOf, cause?: DiagramStep): string =>
   describeFacts(factsOf(step, cause), nameOf);
 
 /** One step for each group of the picture. */

@@ -7,7 +7,7 @@ import type { NodeStep } from '../sentences/node-steps.ts';
 import { draftGroups, labelled } from './arrows.ts';
 import { drawMarks, periodBarOf, splitLanes } from './periods.ts';
 import type { GroupPicture } from './pictures.ts';
-import { type Cast, type Draft, type Teller, wordDraft } from './story.ts';
+import { type Draft, type Explainer, type NodeLabels, wordDraft } from './story.ts';
 
 const never = Number.POSITIVE_INFINITY;
 
@@ -32,8 +32,8 @@ const clip = <P extends Period>(periods: readonly P[], sinceUs: number, untilUs:
 const leadersBefore = ({ leaders }: Partition, atUs: number): readonly number[] =>
   clip(leaders, atUs, atUs).map(({ node }) => node);
 
-function draw(partition: Partition, cast: Cast, sinceUs: number, untilUs: number): GroupPicture {
-  const members = cast.nodes.filter(({ role }) => role === 'member');
+function draw(partition: Partition, nodeLabels: NodeLabels, sinceUs: number, untilUs: number): GroupPicture {
+  const members = nodeLabels.nodes.filter(({ role }) => role === 'member');
   const marks = partition.events
     .filter(({ trueUs }) => sinceUs <= trueUs && trueUs < untilUs)
     .map(
@@ -41,7 +41,7 @@ function draw(partition: Partition, cast: Cast, sinceUs: number, untilUs: number
         node: event.node,
         atUs: event.trueUs,
         kind: 'step',
-        ...labelled(stepOf(event), cast.nameOf),
+        ...labelled(stepOf(event), nodeLabels.nameOf),
       }),
     );
   const leads = clip(partition.leaders, sinceUs, untilUs).map((period) =>
@@ -57,7 +57,7 @@ export function summaryOf({ cuts, cause, rivals, fromUs, healedUs }: Partition):
 }
 
 /** The steps while the links were cut, and those after it. */
-function draftPhases(partition: Partition, cast: Cast): readonly (readonly Draft[])[] {
+function draftPhases(partition: Partition, nodeLabels: NodeLabels): readonly (readonly Draft[])[] {
   const { fromUs, healedUs, rivals, isTruncated } = partition;
   const leadersAt = (moment: Extract<Fact, { kind: 'leaders' }>['moment'], atUs: number): Fact => ({
     kind: 'leaders',
@@ -70,9 +70,9 @@ function draftPhases(partition: Partition, cast: Cast): readonly (readonly Draft
     untilUs: number,
     ending: readonly Fact[],
   ): readonly Draft[] {
-    const picture = draw(partition, cast, sinceUs, untilUs);
+    const picture = draw(partition, nodeLabels, sinceUs, untilUs);
     return [
-      { text: opening, picture: draw(partition, cast, sinceUs, sinceUs) },
+      { text: opening, picture: draw(partition, nodeLabels, sinceUs, sinceUs) },
       ...draftGroups(picture),
       { text: ending, picture, note: isTruncated ? [{ kind: 'later-steps-omitted' }] : [] },
     ];
@@ -91,18 +91,18 @@ function draftPhases(partition: Partition, cast: Cast): readonly (readonly Draft
   return [during, draft([length, leadersAt('heal', healedUs)], healedUs, never, [leadersAt('afterwards', never)])];
 }
 
-export const partitionTeller: Teller<Partition> = {
+export const partitionExplainer: Explainer<Partition> = {
   headline: (partition, { nameOf }) => describeFact(summaryOf(partition), nameOf),
-  figures: (partition, cast) =>
-    draftPhases(partition, cast).map((steps) => {
+  figures: (partition, nodeLabels) =>
+    draftPhases(partition, nodeLabels).map((steps) => {
       const first = steps[0] as Draft;
       const last = steps.at(-1) as Draft;
-      return wordDraft({ ...last, text: [...first.text, ...last.text] }, cast.nameOf);
+      return wordDraft({ ...last, text: [...first.text, ...last.text] }, nodeLabels.nameOf);
     }),
-  story: (partition, cast) => ({
+  story: (partition, nodeLabels) => ({
     title: 'A partition',
-    steps: draftPhases(partition, cast)
+    steps: draftPhases(partition, nodeLabels)
       .flat()
-      .map((draft) => wordDraft(draft, cast.nameOf)),
+      .map((draft) => wordDraft(draft, nodeLabels.nameOf)),
   }),
 };

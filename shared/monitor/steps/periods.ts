@@ -1,7 +1,7 @@
 /** Draws the periods in which members were absent or led, and the sides of a partition. */
 
 import { isSilent } from '../../core/node-state.ts';
-import type { Step } from '../../diagrams/in-groups.ts';
+import type { DiagramStep } from '../../diagrams/in-groups.ts';
 import type { Bar, Lane, Mark } from '../../diagrams/types.ts';
 import type { Absence, Cut, Period } from '../facts/episodes.ts';
 import { sidesOf } from '../journal/sides.ts';
@@ -54,7 +54,7 @@ export function drawMarks(
   others: readonly Bar[] = [],
 ): GroupPicture {
   const marks = [...absenceMarksOf(absences), ...steps].sort((a, b) => a.atUs - b.atUs);
-  const groups: Step[] = [];
+  const groups: DiagramStep[] = [];
   for (const mark of marks) {
     const last = groups.at(-1);
     if (last?.label === mark.text && last.marks.every(({ node }) => node !== mark.node)) last.marks.push(mark);

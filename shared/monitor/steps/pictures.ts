@@ -1,7 +1,7 @@
 /** The pictures of a lesson as data, and functions that build a step diagram from a history. */
 
 import { messageNameOf } from '../../core/message-names.ts';
-import type { Step } from '../../diagrams/in-groups.ts';
+import type { DiagramStep } from '../../diagrams/in-groups.ts';
 import type { Arrow, Bar, Mark, StepDiagram } from '../../diagrams/types.ts';
 import type { RecordedMessage as Message } from '../facts/episodes.ts';
 
@@ -25,7 +25,7 @@ export interface DiagramPicture extends StepDiagram {
 export interface GroupPicture {
   readonly kind: 'groups';
   readonly diagram: StepDiagram;
-  readonly groups: readonly Step[];
+  readonly groups: readonly DiagramStep[];
   /** Shows only this many groups, and all but the last of them faintly. */
   readonly count?: number;
 }

@@ -40,16 +40,16 @@ export interface Story {
 }
 
 /** The nodes of the cluster, in the order in which a sample has their errors. */
-export interface Cast {
+export interface NodeLabels {
   readonly nodes: readonly (LessonNode & { readonly role: string })[];
   readonly nameOf: (id: unknown) => string;
 }
 
 /** Says what happened in one kind of episode. It reads nothing but the episode. */
-export interface Teller<E> {
+export interface Explainer<E> {
   /** One line without a full stop, such as `sols won in 120 ms; 20 messages delivered`. It is quick to compute. */
-  headline(episode: E, cast: Cast): string;
+  headline(episode: E, nodeLabels: NodeLabels): string;
   /** The whole episode in one picture or a few, each with its caption and its arithmetic. `width` is in pixels. */
-  figures(episode: E, cast: Cast, width: number): readonly StoryStep[];
-  story(episode: E, cast: Cast, width: number): Story;
+  figures(episode: E, nodeLabels: NodeLabels, width: number): readonly StoryStep[];
+  story(episode: E, nodeLabels: NodeLabels, width: number): Story;
 }

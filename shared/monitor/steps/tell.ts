@@ -1,19 +1,19 @@
 /** Tells any episode. */
 
 import type { Episode } from '../facts/episodes.ts';
-import { convergenceTeller } from './clocks/teller.ts';
-import { electionTeller } from './election/teller.ts';
-import { lockTellers } from './lock/tellers.ts';
-import { partitionTeller } from './partition.ts';
-import type { Teller } from './story.ts';
-import { switchTeller } from './switch.ts';
+import { convergenceExplainer } from './clocks/explainer.ts';
+import { electionExplainer } from './election/explainer.ts';
+import { lockExplainers } from './lock/explainers.ts';
+import { partitionExplainer } from './partition.ts';
+import type { Explainer } from './story.ts';
+import { switchExplainer } from './switch.ts';
 
-const tellers: { readonly [E in Episode as E['kind']]: Teller<E> } = {
-  convergence: convergenceTeller,
-  election: electionTeller,
-  ...lockTellers,
-  partition: partitionTeller,
-  switch: switchTeller,
+const explainers: { readonly [E in Episode as E['kind']]: Explainer<E> } = {
+  convergence: convergenceExplainer,
+  election: electionExplainer,
+  ...lockExplainers,
+  partition: partitionExplainer,
+  switch: switchExplainer,
 };
 
-export const tellerOf = ({ kind }: Episode): Teller<Episode> => tellers[kind];
+export const explainerOf = ({ kind }: Episode): Explainer<Episode> => explainers[kind];

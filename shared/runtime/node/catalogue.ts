@@ -8,7 +8,7 @@ import { locks } from '../../algorithms/locks/index.ts';
 import { programFamilyOf } from '../../core/message-names.ts';
 import { maxMembers } from '../../core/protocol.ts';
 
-export interface Entry {
+export interface CatalogueEntry {
   readonly family: 'clock' | 'election' | 'lock';
   readonly title: string;
   /** How the algorithm works. */
@@ -26,15 +26,15 @@ export interface Entry {
 }
 
 const entryOf = (
-  family: Entry['family'],
+  family: CatalogueEntry['family'],
   {
     title,
     rule,
     source,
     purposes,
     topology,
-  }: Pick<Lock, 'title' | 'source' | 'purposes' | 'topology'> & Pick<Entry, 'rule'>,
-): Entry => ({
+  }: Pick<Lock, 'title' | 'source' | 'purposes' | 'topology'> & Pick<CatalogueEntry, 'rule'>,
+): CatalogueEntry => ({
   family,
   title,
   rule,
@@ -56,7 +56,7 @@ function countWorstCases({ worst, cost }: Election): readonly number[] {
   });
 }
 
-function electionOf(election: Election): Entry {
+function electionOf(election: Election): CatalogueEntry {
   const { title, rule, source, purposes, forwards, picture, safe } = election;
   let messages: readonly number[] | undefined;
   const worst = {
@@ -74,7 +74,7 @@ function electionOf(election: Election): Entry {
 const isBuiltIn = ({ name }: { readonly name: string }): boolean => name !== 'program';
 
 /** The entries by algorithm name. */
-export const catalogue: Readonly<Record<string, Entry>> = Object.fromEntries([
+export const catalogue: Readonly<Record<string, CatalogueEntry>> = Object.fromEntries([
   ...Object.values(clockAlgorithms)
     .filter(isBuiltIn)
     .map((descriptor) => [descriptor.name, entryOf('clock', descriptor)]),

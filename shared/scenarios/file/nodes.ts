@@ -37,11 +37,11 @@ const settings = {
 const nodeSettings = mapping(settings);
 
 /** A node as the file gives it, with its key or index under `nodes`. */
-type Entry = z.output<typeof nodeSettings> & { readonly name: string; readonly key: string | number };
-export type NodeEntries = readonly Entry[];
+type NodeEntry = z.output<typeof nodeSettings> & { readonly name: string; readonly key: string | number };
+export type NodeEntries = readonly NodeEntry[];
 
 const nodeName = scalar(nameRule, { type: ['string', 'integer'], pattern: namePattern.source }, (text) => text);
-const listItem = anyForm<Omit<Entry, 'key'>>({
+const listItem = anyForm<Omit<NodeEntry, 'key'>>({
   scalar: nodeName.transform((name) => ({ name })),
   mapping: mapping({ name: nodeName, ...settings }),
 });

@@ -23,7 +23,7 @@ export interface OutputRemark {
 }
 
 /** One task of a record. */
-export interface Entry {
+export interface RecordTask {
   readonly title: string;
   /** What the list of contents says about it. */
   readonly outcome: string;
@@ -34,7 +34,7 @@ export interface Entry {
   /** Only the report of a single task shows the command. A question with a mistake has none. */
   readonly source: ReportSource | undefined;
   /** A program that several tasks share. The record has it once, after the tasks. */
-  readonly program?: Pick<Entry, 'title' | 'outcome' | 'sections'>;
+  readonly program?: Pick<RecordTask, 'title' | 'outcome' | 'sections'>;
 }
 
 export const recordTitle = 'Lab record';
@@ -116,12 +116,12 @@ const writeSource = ({ command, runtime, release }: ReportSource): string =>
   `<footer>${runtime === undefined ? 'Calculated' : `Run ${escapeXml(runtime)}`} with Lockstep ${escapeXml(release)}: ${tag('code', command)}</footer>`;
 
 const writeEntry = (
-  { title, sections }: Entry,
+  { title, sections }: RecordTask,
   before: readonly string[] = [],
   after: readonly string[] = [],
 ): string => ['<article>', tag('h1', title), ...before, ...sections, ...after, '</article>'].join('\n');
 
-const writeContents = (heading: string, rows: readonly Pick<Entry, 'title' | 'outcome'>[]): readonly string[] =>
+const writeContents = (heading: string, rows: readonly Pick<RecordTask, 'title' | 'outcome'>[]): readonly string[] =>
   rows.length === 0
     ? []
     : [
@@ -131,7 +131,7 @@ const writeContents = (heading: string, rows: readonly Pick<Entry, 'title' | 'ou
         '</table>',
       ];
 
-function writeParts(entries: readonly Entry[], blanks: string): readonly string[] {
+function writeParts(entries: readonly RecordTask[], blanks: string): readonly string[] {
   const programs = [...new Map(entries.flatMap(({ program }) => (program ? [[program.title, program]] : []))).values()];
   const release = entries.find(({ source }) => source !== undefined)?.source?.release;
   return [
@@ -167,7 +167,7 @@ export interface RecordDocument {
 }
 
 /** With several tasks, the first page has the student's name and the contents. */
-export function layOutRecord(entries: readonly Entry[], signature?: Signature): RecordDocument {
+export function layOutRecord(entries: readonly RecordTask[], signature?: Signature): RecordDocument {
   const only = entries.length === 1 ? entries[0] : undefined;
   const title = only?.title ?? recordTitle;
   const blanks = writeBlanks(signature ?? {});
@@ -197,4 +197,4 @@ ${record.body}
 </html>
 `;
 
-export const writeRecord = (entries: readonly Entry[]): string => toHtml(layOutRecord(entries));
+export const writeRecord = (entries: readonly RecordTask[]): string => toHtml(layOutRecord(entries));

@@ -4,7 +4,7 @@ import { element, escapeXml } from '../../diagrams/markup.ts';
 import { drawDiagram } from './diagram.ts';
 import { type AnyExerciseName, fieldOf } from './fields.ts';
 import { pageColumns, type WorkingBlock } from './format.ts';
-import { type Entry, keepTogether, type ReportSource, tag, writeGiven, writeRecord } from './record.ts';
+import { keepTogether, type RecordTask, type ReportSource, tag, writeGiven, writeRecord } from './record.ts';
 import { describeRemark } from './sentences/remarks.ts';
 import { labelVoice } from './sentences/voice.ts';
 import type { AnyDiagram, ExerciseDescription, Solution, Task } from './types.ts';
@@ -76,7 +76,7 @@ export function writeWorkedAnswer({ name, difference }: ExerciseDescription, sol
 
 const withoutProgram = 'Lockstep worked this answer out. No program of the student was run.';
 
-export const toWorkedEntry = (title: string, worked: WorkedAnswer, source: ReportSource): Entry => ({
+export const toWorkedEntry = (title: string, worked: WorkedAnswer, source: ReportSource): RecordTask => ({
   title,
   outcome: 'No program. Lockstep worked the answer out.',
   sections: [...writeInput(worked), '<h2>Worked answer</h2>', tag('p', withoutProgram, 'note'), ...worked.sections],

@@ -14,7 +14,7 @@ import { drawChart } from '../../monitor/steps/clocks/draw-chart.ts';
 import { drawRing } from '../../monitor/steps/draw-ring.ts';
 import type { Picture } from '../../monitor/steps/pictures.ts';
 import type { StoryStep } from '../../monitor/steps/story.ts';
-import { tellerOf } from '../../monitor/steps/tell.ts';
+import { explainerOf } from '../../monitor/steps/tell.ts';
 import { breakIntoRows } from './rows.ts';
 import type { ReportedRun } from './run.ts';
 
@@ -45,9 +45,9 @@ export function drawPicture(picture: Picture): readonly string[] {
   return breakIntoRows(layout, plotWidth).map((row) => drawFigure(row, style));
 }
 
-export const drawEpisode = (episode: Episode, { cast }: ReportedRun): readonly Figure[] =>
-  tellerOf(episode)
-    .figures(episode, cast, width)
+export const drawEpisode = (episode: Episode, { nodeLabels }: ReportedRun): readonly Figure[] =>
+  explainerOf(episode)
+    .figures(episode, nodeLabels, width)
     .flatMap(({ picture, text, ...below }) =>
       drawPicture(picture).map((svg, i, { length }) => ({
         svg,
@@ -57,16 +57,16 @@ export const drawEpisode = (episode: Episode, { cast }: ReportedRun): readonly F
     );
 
 /** One figure of a few ordinary rounds for each setting of the clocks that had teeth. */
-export const drawCloseUps = ({ curve, cast, startUs }: ReportedRun): readonly Figure[] =>
+export const drawCloseUps = ({ curve, nodeLabels, startUs }: ReportedRun): readonly Figure[] =>
   (curve.closeUps ?? []).map((closeUp) => ({
     ...describeCloseUp(closeUp, startUs),
-    svg: drawChart(chartOfCloseUp(closeUp, cast), { width: chartWidth, height: 260, colour, maxMarkRows: 2 }),
+    svg: drawChart(chartOfCloseUp(closeUp, nodeLabels), { width: chartWidth, height: 260, colour, maxMarkRows: 2 }),
   }));
 
 /** Returns `undefined` if no clock has run yet. */
 export function drawOffsets(run: ReportedRun): Figure | undefined {
-  const chart = chartOfRun(run, run.cast, run.startUs);
+  const chart = chartOfRun(run, run.nodeLabels, run.startUs);
   if (chart === undefined) return undefined;
   const svg = drawChart(chart, { width: chartWidth, height: 400, colour, maxMarkRows: 6 });
-  return { svg, text: '', note: describeFacts(chart.notes, run.cast.nameOf) };
+  return { svg, text: '', note: describeFacts(chart.notes, run.nodeLabels.nameOf) };
 }

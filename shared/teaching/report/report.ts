@@ -10,9 +10,9 @@ import { describeSetup, titleOf } from '../../monitor/sentences/algorithms.ts';
 import { describeChange, describeChangeInFull } from '../../monitor/sentences/changes.ts';
 import { closeUpKey } from '../../monitor/sentences/convergence.ts';
 import { damageSentence, describeGap } from '../../monitor/sentences/gaps.ts';
-import { tellerOf } from '../../monitor/steps/tell.ts';
+import { explainerOf } from '../../monitor/steps/tell.ts';
 import type { ClockLimits } from '../../runtime/clock-limits.ts';
-import { type Entry, keepTogether, tag, writeGiven } from '../exercises/record.ts';
+import { keepTogether, type RecordTask, tag, writeGiven } from '../exercises/record.ts';
 import { drawCloseUps, drawEpisode, drawOffsets, type Figure } from './figures.ts';
 import { type ReportedRun, timeOfDayIn } from './run.ts';
 
@@ -48,7 +48,7 @@ export function clockAlgorithmsOf(
 
 /** `Election (Bully): sols won in 120 ms; …` */
 export function nameEpisode(episode: Episode, run: ReportedRun): string {
-  const headline = tellerOf(episode).headline(episode, run.cast);
+  const headline = explainerOf(episode).headline(episode, run.nodeLabels);
   const name = (part: string, algorithms: readonly string[]): string =>
     `${part}${algorithms.length === 0 ? '' : ` (${algorithms.map(titleOf).join(', then ')})`}: ${headline}`;
   if (episode.kind === 'partition' || episode.kind === 'switch') return headline;
@@ -66,10 +66,11 @@ const describeDrift = ({ drifts, rhoPpm }: ClockLimits): string =>
   `ρ = ${rhoPpm / 1e6}${drifts === 'large' ? ', about 100 times a real quartz’s' : ''}`;
 
 function writeCluster(run: ReportedRun): string {
-  const { cast, episodes, wall, startUs, endUs, runtime } = run;
+  const { nodeLabels, episodes, wall, startUs, endUs, runtime } = run;
   const setup = episodes.find((episode) => episode.setup !== null)?.setup ?? run.setup;
   const algorithms = setup === null ? [] : describeSetup(setup, run.hasFixedLeader === true);
-  const listNodes = (role: string) => cast.nodes.flatMap((one) => (one.role === role ? one.label : [])).join(', ');
+  const listNodes = (role: string) =>
+    nodeLabels.nodes.flatMap((one) => (one.role === role ? one.label : [])).join(', ');
   const limits = episodes.find((episode) => episode.kind === 'convergence')?.limits;
   const day = wall === undefined ? '' : new Date(wallTimeAt(wall, startUs) / 1e3).toISOString().slice(0, 10);
   const facts = [
@@ -100,7 +101,10 @@ function listGaps(run: ReportedRun, leftOut: number): string[] {
 
 function writeChanges(run: ReportedRun): readonly string[] {
   const lines = [
-    ...run.changes.map((change) => ({ atUs: change.fromUs, text: describeChangeInFull(change, run.cast.nameOf) })),
+    ...run.changes.map((change) => ({
+      atUs: change.fromUs,
+      text: describeChangeInFull(change, run.nodeLabels.nameOf),
+    })),
     ...run.gaps.map((gap) => ({ atUs: gap.fromUs, text: describeGap(gap) })),
   ].sort((a, b) => a.atUs - b.atUs);
   if (lines.length === 0) return [];
@@ -135,10 +139,10 @@ function writeEpisode(episode: Episode, number: number, run: ReportedRun, note: 
   const isOver = episode.isOver || (episode.kind === 'convergence' && episode.togetherUs !== null);
   const sentences = [
     `${describeTime(run, fromUs)}.`,
-    ...(cause === null || episode.kind === 'switch' ? [] : [`Cause: ${describeChange(cause, run.cast.nameOf)}.`]),
+    ...(cause === null || episode.kind === 'switch' ? [] : [`Cause: ${describeChange(cause, run.nodeLabels.nameOf)}.`]),
     ...(isOver ? [] : ['It had not ended when this report was written.']),
   ];
-  const repeated = `${tellerOf(episode).headline(episode, run.cast)}.`;
+  const repeated = `${explainerOf(episode).headline(episode, run.nodeLabels)}.`;
   const [first = '', ...others] = drawEpisode(episode, run).map((figure) =>
     writeFigure({ ...figure, text: figure.text === repeated ? '' : figure.text }),
   );
@@ -152,7 +156,7 @@ function writeEpisode(episode: Episode, number: number, run: ReportedRun, note: 
 /** Windows PowerShell 5 re-encodes output that is redirected to a file, and only ASCII survives that. */
 const toAscii = (html: string): string => html.replaceAll(/\P{ASCII}/gu, (symbol) => `&#${symbol.codePointAt(0)};`);
 
-export function writeRunReport(run: ReportedRun, choices: Choices = noChoices): Entry {
+export function writeRunReport(run: ReportedRun, choices: Choices = noChoices): RecordTask {
   const chosen = run.episodes.filter((episode) => !choices.isLeftOut(episode));
   // Without a figure or a note, the section of a switch would only repeat its row in the table of changes.
   const episodes = chosen.filter(

@@ -5,11 +5,11 @@ import type { Episode, JournalPart } from '../../monitor/facts/episodes.ts';
 import type { Gap, Journal } from '../../monitor/facts/journal.ts';
 import type { RuntimeName, SetupView } from '../../monitor/frames/live-frames.ts';
 import { formatTimeOfDay } from '../../monitor/sentences/format.ts';
-import { castOf } from '../../monitor/steps/cast.ts';
-import type { Cast } from '../../monitor/steps/story.ts';
+import { labelNodes } from '../../monitor/steps/node-labels.ts';
+import type { NodeLabels } from '../../monitor/steps/story.ts';
 
 export interface ReportedCluster {
-  readonly nodes: Parameters<typeof castOf>[0];
+  readonly nodes: Parameters<typeof labelNodes>[0];
   /** A recording has none. */
   readonly runtime?: RuntimeName | undefined;
   /** Only a running cluster has one. */
@@ -23,7 +23,7 @@ export interface ReportedCluster {
 
 /** It does not change with its journal. Times are in microseconds of true time. */
 export interface ReportedRun extends ReportedCluster, JournalPart, Pick<Journal, 'droppedEpisodes' | 'droppedChanges'> {
-  readonly cast: Cast;
+  readonly nodeLabels: NodeLabels;
   readonly startUs: number;
   readonly endUs: number;
   readonly gaps: readonly Gap[];
@@ -51,7 +51,17 @@ export function captureRun(journal: Journal, cluster: ReportedCluster, untilUs =
   const span = { startUs: timesUs[0] ?? 0, endUs: timesUs.at(-1) ?? 0 };
   const dropped = { droppedEpisodes: journal.droppedEpisodes, droppedChanges: journal.droppedChanges };
   const { gaps = [], isDamaged = false } = journal.run ?? {};
-  return { ...cluster, ...span, ...dropped, gaps, isDamaged, cast: castOf(cluster.nodes), episodes, changes, curve };
+  return {
+    ...cluster,
+    ...span,
+    ...dropped,
+    gaps,
+    isDamaged,
+    nodeLabels: labelNodes(cluster.nodes),
+    episodes,
+    changes,
+    curve,
+  };
 }
 
 /** In UTC, as the log has it: `19:48:52.314`. */

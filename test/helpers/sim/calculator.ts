@@ -5,7 +5,7 @@
  */
 import { expect } from 'vitest';
 import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
-import { convergenceTeller } from '../../../shared/monitor/steps/clocks/teller.ts';
+import { convergenceExplainer } from '../../../shared/monitor/steps/clocks/explainer.ts';
 import { errorAt, pendingAt, targetErrorAt } from '../../../shared/runtime/oracle.ts';
 import { countRounds } from '../swarm/clock-oracle.ts';
 import { plain } from './stories.ts';
@@ -133,7 +133,7 @@ function fitRules(run, event, steps, { notes, note }, resultOf, unitUs) {
     (e) => e.kind === 'clock.fitted' && e.node === event.node && e.trueUs === event.trueUs,
   );
   const chart = steps.find(({ picture }) => picture?.dots)?.picture;
-  const line = lines.find(({ of }) => event.of === of || chart?.title.startsWith(`${run.cast.nameOf(of)}’s`));
+  const line = lines.find(({ of }) => event.of === of || chart?.title.startsWith(`${run.nodeLabels.nameOf(of)}’s`));
   if (steps.length > 1)
     expect(chart !== undefined, `a line at ${event.trueUs} of ${run.context}`).toBe(lines.length > 0);
   if (chart !== undefined) {
@@ -158,17 +158,17 @@ function fitRules(run, event, steps, { notes, note }, resultOf, unitUs) {
   }
   return {
     'the line is at #': (text) =>
-      isNear(amountOf(text), resultOf(line.of), unitUs / 2) && note(run.cast.nameOf(line.of), amountOf(text)),
+      isNear(amountOf(text), resultOf(line.of), unitUs / 2) && note(run.nodeLabels.nameOf(line.of), amountOf(text)),
     'its last % exchanges': (count) => Number(count) === line.exchanges,
     'The picture has % dots': (count) => Number(count) === chart.dots.length,
-    '(?:The line gives [^:]*:|moves the line to) #': (text) => amountOf(text) === notes[run.cast.nameOf(line.of)],
+    '(?:The line gives [^:]*:|moves the line to) #': (text) => amountOf(text) === notes[run.nodeLabels.nameOf(line.of)],
   };
 }
 
 function roundRules(run, event, steps) {
   const student = createNotes();
   const { notes, note } = student;
-  const { nameOf } = run.cast;
+  const { nameOf } = run.nodeLabels;
   const leader = nameOf(event.node);
   const samples = run.history.filter(
     (e) => e.kind === 'berkeley.sampled' && e.node === event.node && e.trueUs === event.trueUs,
@@ -259,7 +259,7 @@ function roundRules(run, event, steps) {
     '[Rr]ound %': (count) => Number(count) === event.round,
     [`${rule} of (?:the other )?%(?: members?)?`]: (_, count) => Number(count) === event.counted.length,
     // `test/helpers/swarm/clock-oracle.ts` compares these counts with the nodes and the arrows that they stand for.
-    '% (?:members|messages?)': (count) => Number(count) < run.cast.nodes.length,
+    '% (?:members|messages?)': (count) => Number(count) < run.nodeLabels.nodes.length,
   };
 }
 
@@ -324,7 +324,7 @@ function givenRules(run, event) {
         e.kind === 'marzullo.sampled' &&
         e.node === event.node &&
         e.trueUs <= event.trueUs &&
-        run.cast.nameOf(e.of) === name,
+        run.nodeLabels.nameOf(e.of) === name,
     );
   return {
     '^(\\w+):? # ±#': (name, offset, bound) =>
@@ -332,7 +332,7 @@ function givenRules(run, event) {
     '(?:^|its clock by )#': (text) => isNear(amountOf(text), event.by, 5),
     '% of % servers': (followed, all) =>
       Number(followed) === truechimers.length && Number(all) === truechimers.length + falsetickers.length,
-    '% (?:members|messages?)': (count) => Number(count) < run.cast.nodes.length,
+    '% (?:members|messages?)': (count) => Number(count) < run.nodeLabels.nodes.length,
   };
 }
 
@@ -345,7 +345,7 @@ function rulesOf(run, correction, steps) {
 /** Reads a correction in Step through, and then, with empty notes, as the Clocks view has it. */
 export function recalculateCorrection(run, correction) {
   if (correction.kind === 'refusal') return 0;
-  const { subject, outcome, picture, working, key, story } = explainCorrection(correction, run.cast);
+  const { subject, outcome, picture, working, key, story } = explainCorrection(correction, run.nodeLabels);
   const whole = [{ picture, working, text: `${subject}: ${outcome}`, note: key }];
   return sumOf([story.steps, whole].map((steps) => read(run, steps, rulesOf(run, correction, steps))));
 }
@@ -354,12 +354,12 @@ function convergenceRules(run, convergence) {
   const { samples, starts, togetherUs, limits } = convergence;
   const labelsUs = [];
   const errorsAt = ({ atUs, errorsUs }) =>
-    run.cast.nodes.flatMap(({ id }, i) => (errorsUs[i] === null ? [] : errorAt(lineAt(run, id, atUs), atUs)));
+    run.nodeLabels.nodes.flatMap(({ id }, i) => (errorsUs[i] === null ? [] : errorAt(lineAt(run, id, atUs), atUs)));
   const spreadAt = (sample) => Math.max(...errorsAt(sample)) - Math.min(...errorsAt(sample));
   return {
     '^(\\w+) was #$': (name, text) => {
-      const column = run.cast.nodes.findIndex((node) => node.name === name);
-      const { id } = run.cast.nodes[column];
+      const column = run.nodeLabels.nodes.findIndex((node) => node.name === name);
+      const { id } = run.nodeLabels.nodes[column];
       const { atUs } =
         starts.find(({ node }) => node === id) ?? samples.find(({ errorsUs }) => errorsUs[column] !== null);
       const us = errorAt(lineAt(run, id, atUs), atUs);
@@ -383,7 +383,7 @@ function convergenceRules(run, convergence) {
 /** Reads the chart of a convergence, its corrections, and their figures in the report. */
 export function recalculateConvergence(run, convergence) {
   const { corrections } = convergence;
-  const [chart, ...figures] = convergenceTeller.figures(convergence, run.cast, 760);
+  const [chart, ...figures] = convergenceExplainer.figures(convergence, run.nodeLabels, 760);
   return sumOf([
     read(run, [chart], convergenceRules(run, convergence)),
     ...corrections.map((correction) => recalculateCorrection(run, correction)),

@@ -11,7 +11,7 @@ import { recalculateConvergence, recalculateCorrection } from './calculator.ts';
 export function pageOf(run) {
   const [events, messages] = [run.history.filter(isShown), messagesIn(run.history)];
   const nodesAt = (atUs) =>
-    run.cast.nodes.map(({ id }) => {
+    run.nodeLabels.nodes.map(({ id }) => {
       const line = run.history.findLast((e) => e.kind === 'clock.line' && e.node === id && e.trueUs <= atUs);
       return { id, state: trueStateAt(run, id, atUs), clock: { driftPpm: line?.driftPpm } };
     });

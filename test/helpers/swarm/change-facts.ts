@@ -7,7 +7,7 @@ const commandsOf = ({ edits, endUs }) =>
     .map((line) => line.split(' '))
     .map(([time, verb, ...args]) => ({ atUs: microsecondsOf(time), verb, args }))
     .filter(({ atUs }) => atUs <= endUs);
-const idOf = ({ cast }, name) => cast.nodes.find((node) => node.name === name)?.id;
+const idOf = ({ nodeLabels }, name) => nodeLabels.nodes.find((node) => node.name === name)?.id;
 const keyOf = ({ kind, node, trueUs }) => `${trueUs} ${node} ${kind}`;
 const keysOf = (events, kinds) =>
   events
@@ -116,7 +116,7 @@ export function expectTrueChanges(run) {
 /** The members that run at `atUs`, and that lead by their own last event. */
 function leadersAt(run, atUs) {
   const ends = ['election.elected', 'election.stepped-down', 'node.started'];
-  return run.cast.nodes
+  return run.nodeLabels.nodes
     .filter(({ id }) => trueStateAt(run, id, atUs) === 'running')
     .filter(
       ({ id }) =>

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { describeFact } from '../../../shared/monitor/sentences/facts.ts';
 import { draftCorrection, explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
-import { convergenceTeller } from '../../../shared/monitor/steps/clocks/teller.ts';
+import { convergenceExplainer } from '../../../shared/monitor/steps/clocks/explainer.ts';
 import { errorAt, pendingAt } from '../../../shared/runtime/oracle.ts';
 import { expectTrueArithmetic, plain } from '../sim/stories.ts';
 import { cutLinksAt } from './change-facts.ts';
@@ -31,7 +31,7 @@ const lineAt = ({ history }, id, atUs) =>
 const fitChecks = keys('dots-key', 'dots-shown');
 
 function roundOracle(run, event, { untilUs, limits }) {
-  const { history, messages, cast } = run;
+  const { history, messages, nodeLabels } = run;
   const sampled = history.filter(
     (e) => e.kind === 'berkeley.sampled' && e.node === event.node && e.trueUs === event.trueUs,
   );
@@ -55,7 +55,7 @@ function roundOracle(run, event, { untilUs, limits }) {
   const unitUs = sizeUs >= 10e6 ? 10_000 : sizeUs > 10_000 ? 1_000 : 10;
   const idsWith = (test) => clocks.filter(test).map(({ id }) => id);
   const clockOf = (node) => clocks.find(({ id }) => id === node);
-  const clockNamed = (name) => clocks.find(({ id }) => cast.nameOf(id) === name);
+  const clockNamed = (name) => clocks.find(({ id }) => nodeLabels.nameOf(id) === name);
   /** A list must be complete, unless its clocks only have to be among those for which the test holds. */
   const are = (test) => (ids) => areSame(ids, idsWith(test));
   const areAmong = (test) => (ids) => ids.map(clockOf).every(test);
@@ -90,7 +90,7 @@ function roundOracle(run, event, { untilUs, limits }) {
   const hasLeftOut = () => !areLeftOut([]);
   const voteUs = event.counted.find(({ of }) => of === event.node)?.offset ?? 0;
   const isVote = ({ us }) => isNear(us, voteUs, unitUs);
-  const unread = cast.nodes.filter(({ id, role }) => role === 'member' && !clockOf(id)).map(({ id }) => id);
+  const unread = nodeLabels.nodes.filter(({ id, role }) => role === 'member' && !clockOf(id)).map(({ id }) => id);
   const startUs = history.findLast(
     (e) =>
       e.kind === 'berkeley.round-started' &&
@@ -261,7 +261,7 @@ function adjustmentOracle(run, event, untilUs) {
   function expectPicture(picture) {
     expectRecordedArrows(run, picture, untilUs);
     for (const row of picture.rows ?? []) {
-      const of = run.cast.nodes.find(({ name }) => name === row.label).id;
+      const of = run.nodeLabels.nodes.find(({ name }) => name === row.label).id;
       expect(isReading({ ...row, of }) && isNear(amountIn(row.text), row.us, 5), run.context).toBe(true);
     }
   }
@@ -273,7 +273,10 @@ function adjustmentOracle(run, event, untilUs) {
 export function expectTrueCorrection(run, correction, figure) {
   const { kind, node, trueUs } = correction.event;
   const event = run.history.find((e) => e.kind === kind && e.node === node && e.trueUs === trueUs);
-  const { subject, outcome, picture, messages, working, key, title, steps } = draftCorrection(correction, run.cast);
+  const { subject, outcome, picture, messages, working, key, title, steps } = draftCorrection(
+    correction,
+    run.nodeLabels,
+  );
   const { givens, checks, expectPicture } =
     correction.kind === 'round'
       ? roundOracle(run, event, correction)
@@ -296,7 +299,7 @@ export function expectTrueCorrection(run, correction, figure) {
     if (count !== undefined && arrows.some((arrow) => arrow.outcome !== 'received'))
       expect(step.text.map((fact) => fact.kind)).toContain('not-arrived');
   }
-  const told = explainCorrection(correction, run.cast);
+  const told = explainCorrection(correction, run.nodeLabels);
   if (figure !== undefined)
     expect(figure, run.context).toEqual({
       text: `${told.subject}: ${told.outcome}.`,
@@ -314,7 +317,7 @@ export function expectTrueCorrection(run, correction, figure) {
 
 /** The true error of each clock that runs. */
 function errorsAt(run, atUs) {
-  const running = run.cast.nodes.filter(
+  const running = run.nodeLabels.nodes.filter(
     ({ id, role }) => role !== 'ledger' && trueStateAt(run, id, atUs) === 'running',
   );
   return new Map(running.map(({ id }) => [id, errorAt(lineAt(run, id, atUs), atUs)]));
@@ -341,7 +344,7 @@ export function countRounds({ history }, { origin, fromUs, togetherUs, limits })
 }
 
 export function expectTrueConvergence(run, convergence) {
-  const { history, cast } = run;
+  const { history, nodeLabels } = run;
   const { fromUs, samples, togetherUs, corrections, limits } = convergence;
   const { inSyncUs } = limits;
   const where = `the ${convergence.origin} at ${fromUs} in ${run.context}`;
@@ -350,7 +353,7 @@ export function expectTrueConvergence(run, convergence) {
   // A node that stalls has no sample after its last report, and counts as running until the console notices it.
   const isReported = (id, atUs) => errorsAt(run, atUs).has(id) && trueStateAt(run, id, atUs + 100_000) !== 'paused';
   for (const { atUs, errorsUs } of samples)
-    for (const [i, { id }] of cast.nodes.entries())
+    for (const [i, { id }] of nodeLabels.nodes.entries())
       if (errorsUs[i] !== null)
         expect(Math.abs(errorsUs[i] - errorAt(lineAt(run, id, atUs), atUs)), where).toBeLessThanOrEqual(1);
       else expect(isReported(id, atUs), `${id} at ${atUs} of ${where}`).toBe(false);
@@ -375,7 +378,7 @@ export function expectTrueConvergence(run, convergence) {
         ({ node, state, atUs }) => node === id && state === 'running' && atUs >= fromUs - 2e5 && atUs <= byUs,
       ),
     );
-  const firstErrorsUs = cast.nodes.flatMap(({ id, role }) =>
+  const firstErrorsUs = nodeLabels.nodes.flatMap(({ id, role }) =>
     role === 'ledger' ? [] : history.find(({ kind, node }) => kind === 'clock.line' && node === id).errorUs,
   );
   /** Each end of a spread is rounded to a millisecond, and the spread to three digits. */
@@ -436,12 +439,12 @@ export function expectTrueConvergence(run, convergence) {
       spreads[spread.kind](spread) && (ending === null || endings[ending.kind](ending)),
   };
 
-  const [chart, ...figures] = convergenceTeller.figures(convergence, cast, 760);
+  const [chart, ...figures] = convergenceExplainer.figures(convergence, nodeLabels, 760);
   const [summary] = expectTrueStep(run, chart, checks, where);
-  expect(convergenceTeller.headline(convergence, cast), where).toBe(describeFact(summary, cast.nameOf));
+  expect(convergenceExplainer.headline(convergence, nodeLabels), where).toBe(describeFact(summary, nodeLabels.nameOf));
   for (const { name, label } of chart.picture.lines.filter((line) => line.label !== undefined)) {
-    const column = cast.nodes.findIndex((node) => node.name === name);
-    const { id } = cast.nodes[column];
+    const column = nodeLabels.nodes.findIndex((node) => node.name === name);
+    const { id } = nodeLabels.nodes[column];
     if (!errorsAt(run, firstUs).has(id) && !convergence.starts.some(({ node }) => node === id)) {
       expect(label, `a clock that was down at ${where}`).toBe(name);
       continue;
@@ -453,11 +456,11 @@ export function expectTrueConvergence(run, convergence) {
   }
   expect(figures, where).toHaveLength(corrections.length);
   for (const [i, correction] of corrections.entries()) expectTrueCorrection(run, correction, figures[i]);
-  const { steps } = convergenceTeller.story(convergence, cast, 1_300);
+  const { steps } = convergenceExplainer.story(convergence, nodeLabels, 1_300);
   const isOverTime = ({ picture }) => picture.kind === 'chart' && picture.dots === undefined;
   for (const step of steps.filter(isOverTime)) expectTrueStep(run, step, checks, where);
   expect(steps.filter((step) => !isOverTime(step))).toEqual(
-    corrections.flatMap((one) => explainCorrection(one, cast).story.steps),
+    corrections.flatMap((one) => explainCorrection(one, nodeLabels).story.steps),
   );
 
   // No exchange of the episode moved a clock further than the one that it keeps.

@@ -11,8 +11,8 @@ export function expectTrueFacts(facts, checks, context) {
 }
 
 /** The step says nothing but its facts, and these are true. Returns them. */
-export function expectTrueStep({ cast }, step, checks, context) {
-  expect(step, context).toEqual(wordDraft({ picture: step.picture, ...step.facts }, cast.nameOf));
+export function expectTrueStep({ nodeLabels }, step, checks, context) {
+  expect(step, context).toEqual(wordDraft({ picture: step.picture, ...step.facts }, nodeLabels.nameOf));
   const facts = Object.values(step.facts).flat();
   expectTrueFacts(facts, checks, context);
   return facts;

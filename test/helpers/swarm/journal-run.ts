@@ -7,7 +7,7 @@ import { fullNameOf, messageNameOf } from '../../../shared/core/message-names.ts
 import { stream } from '../../../shared/core/random.ts';
 import { Journal } from '../../../shared/monitor/facts/journal.ts';
 import { firstSetupOf } from '../../../shared/monitor/journal/run-journal.ts';
-import { castOf } from '../../../shared/monitor/steps/cast.ts';
+import { labelNodes } from '../../../shared/monitor/steps/node-labels.ts';
 import { clockLimitsOf } from '../../../shared/runtime/clock-limits.ts';
 import { choices } from '../../../shared/runtime/node/switch-arguments.ts';
 import { configOf } from '../../../shared/scenarios/scenario.ts';
@@ -86,7 +86,7 @@ export function journalRun(
     messages: trueMessagesIn(history),
     states: trueStatesIn(history, edits, scenario),
     journal,
-    cast: castOf(scenario.nodes),
+    nodeLabels: labelNodes(scenario.nodes),
     edits,
     endUs: cluster.uptoUs,
     setup: firstSetupOf(experiment.scenario),

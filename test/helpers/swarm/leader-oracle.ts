@@ -5,12 +5,12 @@ import { decodeReason } from '../../../shared/core/reasons.ts';
 import { describeFact } from '../../../shared/monitor/sentences/facts.ts';
 import { headlineOf } from '../../../shared/monitor/steps/election/facts.ts';
 import { summaryOf } from '../../../shared/monitor/steps/partition.ts';
-import { tellerOf } from '../../../shared/monitor/steps/tell.ts';
+import { explainerOf } from '../../../shared/monitor/steps/tell.ts';
 import { cutLinksAt } from './change-facts.ts';
 import { areSame, arrowChecks, expectTrueFacts, expectTrueStep } from './fact-oracle.ts';
 import { expectRecordedArrows, microsecondsOf, trueStateAt } from './journal-run.ts';
 
-const membersOf = ({ cast }) => cast.nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
+const membersOf = ({ nodeLabels }) => nodeLabels.nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
 const leadKinds = ['election.elected', 'election.stepped-down', 'node.started'];
 
 /** The running members that believe that they lead, after the events of `atUs`. */
@@ -301,9 +301,9 @@ function expectTrueCut(run, episode, { lanes }, context) {
 export function expectTrueTelling(whole, episode) {
   const run = upToNextElection(whole, episode);
   const context = `the ${episode.kind} at ${episode.fromUs} of ${run.context}`;
-  const teller = tellerOf(episode);
-  const figures = teller.figures(episode, run.cast, 700);
-  const headline = teller.headline(episode, run.cast);
+  const explainer = explainerOf(episode);
+  const figures = explainer.figures(episode, run.nodeLabels, 700);
+  const headline = explainer.headline(episode, run.nodeLabels);
   const diagram = figures[0]?.picture ?? {};
   // An election is not followed beyond a switch to another algorithm.
   const isCut = (e) => e.kind === 'node.switched' && e.trueUs > episode.fromUs && e.election !== episode.algorithm;
@@ -311,8 +311,8 @@ export function expectTrueTelling(whole, episode) {
   const shown = expectRecordedArrows(run, diagram, knownUs);
   const facts = [headlines[episode.kind](episode)];
   expectTrueFacts(facts, checksByKind[episode.kind](run, episode), context);
-  expect(headline, context).toBe(describeFact(facts[0], run.cast.nameOf));
-  for (const step of [...figures, ...teller.story(episode, run.cast, 1_200).steps]) {
+  expect(headline, context).toBe(describeFact(facts[0], run.nodeLabels.nameOf));
+  for (const step of [...figures, ...explainer.story(episode, run.nodeLabels, 1_200).steps]) {
     const { picture } = step;
     const drawn = expectRecordedArrows(run, picture, knownUs);
     const inOrder = drawn.toSorted((a, b) => a.sentUs - b.sentUs);

@@ -1,6 +1,6 @@
 /** Checks every arrow and every fact that tells the lock against the history. A fact without a check fails. */
 import { expect } from 'vitest';
-import { lockTellers } from '../../../shared/monitor/steps/lock/tellers.ts';
+import { lockExplainers } from '../../../shared/monitor/steps/lock/explainers.ts';
 import { arrowChecks, expectTrueStep } from './fact-oracle.ts';
 import { arrowsIn, expectRecordedArrows, trueStateAt } from './journal-run.ts';
 
@@ -51,13 +51,13 @@ function faultTimesIn({ history, states }) {
   };
 }
 
-/** `run` is a `journalRun`. Returns a function that checks all that a teller says of an episode. */
+/** `run` is a `journalRun`. Returns a function that checks all that an explainer says of an episode. */
 export function createLockOracle(run) {
-  const { history, cast } = run;
+  const { history, nodeLabels } = run;
   const entries = trueEntriesIn(run);
   const messages = run.messages.filter(isLockMessage);
   const faults = faultTimesIn(run);
-  const idOf = (name) => cast.nodes.find((node) => node.name === name).id;
+  const idOf = (name) => nodeLabels.nodes.find((node) => node.name === name).id;
   const eventsOf = (kind, id) => history.filter((event) => event.kind === kind && event.node === id);
   const sentBy = (id, name) => messages.filter((one) => one.from === id && one.name === name);
   const insideAt = (atUs) => entries.filter(({ enterUs, endUs }) => enterUs <= atUs && atUs < endUs);
@@ -393,22 +393,22 @@ export function createLockOracle(run) {
     expect(messages.filter((one) => isDue(one) && !told.has(one))).toEqual([]);
   }
 
-  function checkEpisode(teller, episode, knownUs, width) {
-    const figures = teller.figures(episode, cast, width);
-    expect(figures[0].text).toBe(`${teller.headline(episode, cast)}.`);
+  function checkEpisode(explainer, episode, knownUs, width) {
+    const figures = explainer.figures(episode, nodeLabels, width);
+    expect(figures[0].text).toBe(`${explainer.headline(episode, nodeLabels)}.`);
     for (const figure of figures) {
       expectFacts(figure, episode);
       checkArrows(figure.picture, episode, knownUs);
     }
-    const { steps } = teller.story(episode, cast, width);
+    const { steps } = explainer.story(episode, nodeLabels, width);
     checkSteps(steps, episode, knownUs);
     expect(steps.at(-1).facts.text.at(-1)).toEqual(figures[0].facts.text[0]);
     return figures;
   }
 
-  return (teller, episode, knownUs, width) => {
+  return (explainer, episode, knownUs, width) => {
     try {
-      return checkEpisode(teller, episode, knownUs, width);
+      return checkEpisode(explainer, episode, knownUs, width);
     } catch (error) {
       error.message += `\nfor the ${episode.kind} of ${episode.span} in ${run.context}`;
       throw error;
@@ -419,10 +419,10 @@ export function createLockOracle(run) {
 /** Checks every episode of the lock, and that none is missing. Returns their figures. */
 export function expectTrueLockEpisodes(run, knownUs, width = 760) {
   const check = createLockOracle(run);
-  const episodes = run.journal.episodes.filter(({ kind }) => kind in lockTellers);
+  const episodes = run.journal.episodes.filter(({ kind }) => kind in lockExplainers);
   const figures = episodes.flatMap((episode) => {
     expect(JSON.parse(JSON.stringify(episode))).toEqual(episode);
-    return check(lockTellers[episode.kind], episode, knownUs, width);
+    return check(lockExplainers[episode.kind], episode, knownUs, width);
   });
   const { crashes, overlaps } = findDueEpisodes(run);
   expect(episodes, run.context).toEqual(expect.arrayContaining(crashes.map((one) => expect.objectContaining(one))));

@@ -3,8 +3,8 @@ import { expect } from 'vitest';
 import { Store } from '../../../services/web/data/state/store.ts';
 import { correctionAt, findDecision } from '../../../services/web/views/clocks/corrections.ts';
 import { JournalReader } from '../../../shared/monitor/facts/reader.ts';
-import { castOf } from '../../../shared/monitor/steps/cast.ts';
 import { explainCorrection } from '../../../shared/monitor/steps/clocks/explain.ts';
+import { labelNodes } from '../../../shared/monitor/steps/node-labels.ts';
 import { eventsForViewers } from '../../../shared/monitor/viewer-data.ts';
 
 export function connectStore(cluster) {
@@ -43,7 +43,7 @@ export function compareRounds({ truth }, store, story) {
       isLast: true,
       preferred: node,
     });
-    const { subject, working, picture } = explainCorrection(correctionAt(store, correction, trueUs), castOf(nodes));
+    const { subject, working, picture } = explainCorrection(correctionAt(store, correction, trueUs), labelNodes(nodes));
     const context = `${subject}: ${working[0]}, ${story}`;
     const unitUs = correction.sizeUs > 10_000 ? 1_000 : 10;
     const expectRounded = (shown, us, units = 0.5) =>

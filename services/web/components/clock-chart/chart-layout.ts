@@ -8,7 +8,7 @@ import { formatterFor } from '../../../../shared/monitor/sentences/arithmetic.ts
 import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
 import { formatOffset } from '../../../../shared/monitor/sentences/format.ts';
 import { rowHeight, spreadOut, widthOf } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
-import type { Cast } from '../../../../shared/monitor/steps/story.ts';
+import type { NodeLabels } from '../../../../shared/monitor/steps/story.ts';
 import type { ClockLimits } from '../../../../shared/runtime/clock-limits.ts';
 import {
   type Curve,
@@ -125,7 +125,7 @@ export function layOutChart(
   minute: LastMinute,
   limits: ClockLimits,
   changes: readonly Change[],
-  { nodes, nameOf }: Cast,
+  { nodes, nameOf }: NodeLabels,
   { width, height }: Size,
 ): ChartLayout {
   const { fromUs, toUs } = minute;

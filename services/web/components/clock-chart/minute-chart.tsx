@@ -3,9 +3,9 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Point } from '../../../../shared/diagrams/labels.ts';
-import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { offsetTitle } from '../../../../shared/monitor/steps/clocks/charts.ts';
 import { fontSize, rowHeight } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
+import { labelNodes } from '../../../../shared/monitor/steps/node-labels.ts';
 import type { ClockLimits } from '../../../../shared/runtime/clock-limits.ts';
 import type { LastMinute } from '../../data/analysis/last-minute.ts';
 import { isLecture, store } from '../../data/state/model.ts';
@@ -102,7 +102,10 @@ export function MinuteChart({ minute, limits, overlay }: Props) {
   const { changes } = store.journal;
   const chart = useMemo(() => {
     if (width === 0 || minute.curves.length === 0) return undefined;
-    const layout = layOutChart(minute, limits, changes, castOf(store.hello.peek()?.cluster ?? []), { width, height });
+    const layout = layOutChart(minute, limits, changes, labelNodes(store.hello.peek()?.cluster ?? []), {
+      width,
+      height,
+    });
     return { layout, drawing: <Drawing layout={layout} /> };
   }, [minute, limits.driftUs, changes, width, height]);
   const marked = chart?.layout.marks.map(({ tooltip }) => ` ${tooltip}.`).join('');

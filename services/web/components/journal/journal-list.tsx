@@ -6,9 +6,9 @@ import type { Episode } from '../../../../shared/monitor/facts/episodes.ts';
 import { maxChanges, maxEpisodes } from '../../../../shared/monitor/facts/journal.ts';
 import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
 import { damageSentence, describeGap } from '../../../../shared/monitor/sentences/gaps.ts';
-import { castOf } from '../../../../shared/monitor/steps/cast.ts';
-import type { Cast } from '../../../../shared/monitor/steps/story.ts';
-import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
+import { labelNodes } from '../../../../shared/monitor/steps/node-labels.ts';
+import type { NodeLabels } from '../../../../shared/monitor/steps/story.ts';
+import { explainerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { openEpisodeId } from '../../data/control/past-links.ts';
 import { pastTimeOfDay, store } from '../../data/state/model.ts';
 import { isSimulated } from '../../data/state/simulated.ts';
@@ -27,7 +27,7 @@ const Time = ({ atUs }: { readonly atUs: number }) => <time>{pastTimeOfDay(atUs)
 /** With `kinds`, the list has only those episodes. */
 export function JournalList({ kinds }: { readonly kinds?: readonly string[] }) {
   const { journal, hello } = store;
-  const cast = useMemo(() => castOf(hello.value?.cluster ?? []), [hello.value]);
+  const nodeLabels = useMemo(() => labelNodes(hello.value?.cluster ?? []), [hello.value]);
   const { episodes, changes, droppedEpisodes, droppedChanges, run } = journal;
   // The headline of a switch is the sentence of its change.
   const toldIds = new Set(episodes.flatMap((episode) => (episode.kind === 'switch' ? episode.cause.id : [])));
@@ -54,11 +54,11 @@ export function JournalList({ kinds }: { readonly kinds?: readonly string[] }) {
           .reverse()
           .map((entry) =>
             'cause' in entry ? (
-              <EpisodeItem key={entry.id} episode={entry} cast={cast} />
+              <EpisodeItem key={entry.id} episode={entry} nodeLabels={nodeLabels} />
             ) : (
               <li key={`change ${entry.id}`} class="change">
                 <Time atUs={entry.fromUs} />
-                {entry.kind === 'gap' ? describeGap(entry) : describeChangeInFull(entry, cast.nameOf)}
+                {entry.kind === 'gap' ? describeGap(entry) : describeChangeInFull(entry, nodeLabels.nameOf)}
               </li>
             ),
           )}
@@ -80,12 +80,12 @@ const Dropped = ({ count, noun, limit }: { readonly count: number; readonly noun
 
 interface EpisodeProps {
   readonly episode: Episode;
-  readonly cast: Cast;
+  readonly nodeLabels: NodeLabels;
 }
 
-function EpisodeItem({ episode, cast }: EpisodeProps) {
+function EpisodeItem({ episode, nodeLabels }: EpisodeProps) {
   const isOpen = openEpisodeId.value === episode.id;
-  const headline = useMemo(() => tellerOf(episode).headline(episode, cast), [episode, cast]);
+  const headline = useMemo(() => explainerOf(episode).headline(episode, nodeLabels), [episode, nodeLabels]);
   return (
     <li class="episode">
       <button
@@ -97,21 +97,24 @@ function EpisodeItem({ episode, cast }: EpisodeProps) {
         <Time atUs={episode.fromUs} />
         <span>{headline}</span>
       </button>
-      {isOpen && <Figures episode={episode} cast={cast} headline={headline} />}
+      {isOpen && <Figures episode={episode} nodeLabels={nodeLabels} headline={headline} />}
     </li>
   );
 }
 
-function Figures({ episode, cast, headline }: EpisodeProps & { readonly headline: string }) {
+function Figures({ episode, nodeLabels, headline }: EpisodeProps & { readonly headline: string }) {
   const [box, { width }] = useSize<HTMLDivElement>();
-  const teller = tellerOf(episode);
-  const figures = useMemo(() => (width > 0 ? teller.figures(episode, cast, width) : []), [episode, cast, width]);
+  const explainer = explainerOf(episode);
+  const figures = useMemo(
+    () => (width > 0 ? explainer.figures(episode, nodeLabels, width) : []),
+    [episode, nodeLabels, width],
+  );
   const hasFigures = figures.length > 0;
   useLayoutEffect(() => box.current?.parentElement?.scrollIntoView({ block: 'nearest' }), [hasFigures]);
-  const members = cast.nodes.filter(({ role }) => role === 'member').length;
+  const members = nodeLabels.nodes.filter(({ role }) => role === 'member').length;
   return (
     <div class="figures" ref={box} style={{ '--lanes': members }}>
-      <StepThroughButton tell={() => teller.story(episode, cast, width)} />
+      <StepThroughButton tell={() => explainer.story(episode, nodeLabels, width)} />
       {figures.map(({ text, picture, working, note }, i) => (
         <figure key={i}>
           {text !== `${headline}.` && <figcaption>{text}</figcaption>}

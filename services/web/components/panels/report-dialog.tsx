@@ -3,7 +3,7 @@ import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { parseJson } from '../../../../shared/core/json.ts';
-import { type Entry, layOutRecord, toHtml } from '../../../../shared/teaching/exercises/record.ts';
+import { layOutRecord, type RecordTask, toHtml } from '../../../../shared/teaching/exercises/record.ts';
 import { type Signature, signatureLabels } from '../../../../shared/teaching/exercises/signature.ts';
 import { storage } from '../../data/storage/storage.ts';
 import { signatureKey } from '../../data/storage/stored-data.ts';
@@ -23,7 +23,7 @@ const changeSignature = (changes: Signature): void =>
 interface Props {
   readonly heading: string;
   /** Returns the report. It is `undefined` while there is none. */
-  readonly write: (() => readonly Entry[]) | undefined;
+  readonly write: (() => readonly RecordTask[]) | undefined;
   readonly onClose: () => void;
   readonly children?: ComponentChildren;
 }

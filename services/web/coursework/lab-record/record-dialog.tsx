@@ -5,7 +5,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import type { SheetTask } from '../../../../shared/teaching/exercises/examples.ts';
-import { type Entry, recordTitle } from '../../../../shared/teaching/exercises/record.ts';
+import { type RecordTask, recordTitle } from '../../../../shared/teaching/exercises/record.ts';
 import { ReportDialog } from '../../components/panels/report-dialog.tsx';
 import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { OutputRemarkBox } from '../../components/widgets/output-remark.tsx';
@@ -26,13 +26,13 @@ adoptStyles(`
 
 interface Props {
   /** One for each task. */
-  readonly writers: readonly ((signal: AbortSignal) => Promise<Entry>)[];
+  readonly writers: readonly ((signal: AbortSignal) => Promise<RecordTask>)[];
   /** Whether the numbers are the remembered ones. */
   readonly usesSheet: boolean;
   /** The assignments whose stored programs the writers take. */
   readonly assignments?: readonly SheetTask['exercise'][];
   /** Returns the entries that follow the tasks. */
-  readonly writeMore?: () => readonly Entry[];
+  readonly writeMore?: () => readonly RecordTask[];
   readonly onClose: () => void;
   readonly children?: ComponentChildren;
 }
@@ -49,7 +49,7 @@ function TakenProgram({
   entries,
 }: {
   readonly assignment: SheetTask['exercise'];
-  readonly entries: readonly Entry[];
+  readonly entries: readonly RecordTask[];
 }) {
   const [taken, other] = listPrograms(drafts, assignment);
   if (taken === undefined) return <p class="soft">No program for {assignment}.</p>;
@@ -67,7 +67,7 @@ function TakenProgram({
 }
 
 /** Two tasks share a program, and its remark is shown once. */
-function OutputRemarks({ entries }: { readonly entries: readonly Entry[] }) {
+function OutputRemarks({ entries }: { readonly entries: readonly RecordTask[] }) {
   const remarks = new Map(
     entries.flatMap(({ program, outputRemark }) => (outputRemark ? [[program?.title, outputRemark]] : [])),
   );
@@ -75,7 +75,7 @@ function OutputRemarks({ entries }: { readonly entries: readonly Entry[] }) {
 }
 
 export function RecordDialog({ writers, usesSheet, assignments = [], writeMore = () => [], onClose, children }: Props) {
-  const progress = useSignal<{ readonly done: readonly Entry[]; readonly failure?: Error }>({ done: [] });
+  const progress = useSignal<{ readonly done: readonly RecordTask[]; readonly failure?: Error }>({ done: [] });
   const { numbers, problem } = remembered.state.value;
   // If the work changes, here or in another tab, the record is written again.
   const work = JSON.stringify([

@@ -16,7 +16,7 @@ import {
   writeCheck,
   writeSources,
 } from '../../../../shared/teaching/exercises/program/report.ts';
-import { type Entry, tag, writeGiven } from '../../../../shared/teaching/exercises/record.ts';
+import { type RecordTask, tag, writeGiven } from '../../../../shared/teaching/exercises/record.ts';
 import { toWorkedEntry } from '../../../../shared/teaching/exercises/report.ts';
 import { storage } from '../../data/storage/storage.ts';
 import type { Answered, Question, Reply } from '../answers/answer.ts';
@@ -94,7 +94,7 @@ function toUnansweredEntry(
   { exercise, input, number }: NumberedQuestion,
   reply: Exclude<Reply, Answered>,
   programSections: readonly string[],
-): Entry {
+): RecordTask {
   const labelOf = (flag: string): string => fieldOf(exercise, flag as Flag).label;
   const [outcome, ...details] =
     reply.is === 'refused'
@@ -118,7 +118,7 @@ export async function writeQuestionEntry(
   work: Work | undefined,
   signal: AbortSignal,
   isBrief = false,
-): Promise<Entry> {
+): Promise<RecordTask> {
   const reply = await answer(question, signal);
   if (reply.is === 'failed' && reply.cause !== undefined) throw new Error(reply.reason, { cause: reply.cause });
   const title = formatTitle(question.exercise, question.number);
@@ -152,7 +152,7 @@ export async function writeQuestionEntry(
 }
 
 /** For a program that belongs to no task of the lab sheet. If it has an exercise, it runs on the example numbers. */
-export async function writeAssignmentEntry(work: Work, signal: AbortSignal): Promise<Entry> {
+export async function writeAssignmentEntry(work: Work, signal: AbortSignal): Promise<RecordTask> {
   const check = await checkEveryStage(work, signal);
   const { shows, command } = 'reason' in check ? { shows: { sections: [] }, command: undefined } : check;
   if ('exercise' in shows) return writeQuestionEntry({ exercise: shows.exercise, input: {} }, work, signal);

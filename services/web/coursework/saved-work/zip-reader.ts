@@ -8,7 +8,7 @@ import { openFolder } from '../assignment/opened.ts';
 import { decodeAssignment, encodeAssignment } from '../assignment/url.ts';
 import { languages, type SourceFile } from '../program-runner/messages.ts';
 import { assignmentFolder } from '../programs/archive.ts';
-import { type Entry, toEntries } from '../programs/entries.ts';
+import { type AssignmentLink, toEntries } from '../programs/entries.ts';
 import { packagedNames, starterProgram } from '../programs/starter-files.ts';
 import { areNumbers, pickNumbers } from './remembered.ts';
 import { type Allowance, createAllowance, openZip, Refusal, type Unpacked, type ZipFiles } from './unzip.ts';
@@ -188,7 +188,7 @@ async function readWork(file: Blob, allowance: Allowance, depth: number): Promis
 }
 
 /** The skeletons of the assignments, by the keys of their programs. An assignment that is damaged has none. */
-export async function readSkeletons(entries: readonly Entry[]): Promise<ReadonlyMap<string, SourceFile>> {
+export async function readSkeletons(entries: readonly AssignmentLink[]): Promise<ReadonlyMap<string, SourceFile>> {
   const skeletons = new Map<string, SourceFile>();
   for (const { value } of entries) {
     const result = await decodeAssignment(value);

@@ -4,7 +4,7 @@ import { programNameOf } from '../../../starter/languages.ts';
 import type { ProgramKey } from '../../../starter/program-key.ts';
 import type { Language, SourceFile } from '../program-runner/messages.ts';
 import { zipFiles } from '../programs/archive.ts';
-import type { Entry } from '../programs/entries.ts';
+import type { AssignmentLink } from '../programs/entries.ts';
 import type { Numbers } from './remembered.ts';
 
 export interface WorkProgram extends ProgramKey {
@@ -30,7 +30,7 @@ export interface SavedWork {
   readonly numbers: Numbers;
   /** If several need one file name, the first is at the top of the zip file. */
   readonly programs: readonly WorkProgram[];
-  readonly assignments: readonly Entry[];
+  readonly assignments: readonly AssignmentLink[];
   /** Only for an opened zip file, and never empty. */
   readonly problems?: readonly FileProblem[];
 }

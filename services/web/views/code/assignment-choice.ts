@@ -4,7 +4,7 @@ import { type ChosenFiles, openChosenFiles } from '../../coursework/assignment/c
 import type { Opened, OpenResult } from '../../coursework/assignment/opened.ts';
 import { decodeAssignment, encodeAssignment, isEncodedAssignment } from '../../coursework/assignment/url.ts';
 import type { Drafts } from '../../coursework/programs/drafts.ts';
-import { type Entry, keepNewest, readEntries, writeEntries } from '../../coursework/programs/entries.ts';
+import { type AssignmentLink, keepNewest, readEntries, writeEntries } from '../../coursework/programs/entries.ts';
 
 export interface Shown {
   readonly opened: Opened;
@@ -16,7 +16,7 @@ export interface Shown {
 export interface Choice {
   readonly shown: ReadonlySignal<Shown | undefined>;
   /** The assignments that were opened from a file or a URL, the newest first. */
-  readonly entries: ReadonlySignal<readonly Entry[]>;
+  readonly entries: ReadonlySignal<readonly AssignmentLink[]>;
   /** Why the last assignment was not opened, with one mistake on each line. */
   readonly error: ReadonlySignal<string | undefined>;
   /** Shows the assignment that the URL names. Without one, or if that fails, it shows the last one or `bully`. */

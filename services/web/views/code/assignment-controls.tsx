@@ -8,7 +8,7 @@ import { listenToDrops } from '../../components/input/drops.ts';
 import { Menu } from '../../components/widgets/menu.tsx';
 import type { ChosenFiles } from '../../coursework/assignment/chosen-files.ts';
 import { isEncodedAssignment } from '../../coursework/assignment/url.ts';
-import type { Entry } from '../../coursework/programs/entries.ts';
+import type { AssignmentLink } from '../../coursework/programs/entries.ts';
 import { maxUrlLength } from '../../data/simulation/experiment/shared-run.ts';
 import { formatUrlState } from '../../data/state/url-state.ts';
 import type { Shown } from './assignment-choice.ts';
@@ -16,12 +16,12 @@ import type { Shown } from './assignment-choice.ts';
 interface SelectProps {
   readonly value: string;
   readonly names: readonly string[];
-  readonly entries: readonly Entry[];
+  readonly entries: readonly AssignmentLink[];
   readonly onChoose: (value: string) => void;
 }
 
 export function AssignmentSelect({ value, names, entries, onChoose }: SelectProps) {
-  const labelOf = ({ name }: Entry, i: number): string => {
+  const labelOf = ({ name }: AssignmentLink, i: number): string => {
     const earlier = entries.slice(0, i).filter((other) => other.name === name).length;
     return earlier > 0 ? `${name} (opened, ${earlier + 1})` : names.includes(name) ? `${name} (opened)` : name;
   };

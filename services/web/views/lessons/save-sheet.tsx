@@ -4,7 +4,7 @@ import type { Picture } from '../../../../shared/monitor/steps/pictures.ts';
 import { drawPicture } from '../../../../shared/teaching/report/figures.ts';
 import { download } from '../../components/input/download.ts';
 import { Offsets } from '../../components/panels/lesson-picture.tsx';
-import type { Lesson, Step } from '../../lessons/lesson.ts';
+import type { Lesson, LessonStep } from '../../lessons/lesson.ts';
 import { writeSheet } from '../../lessons/sheet.ts';
 import styles from '../../styles/offsets.css?inline';
 
@@ -18,7 +18,7 @@ function draw(picture: Picture): string {
   return markup;
 }
 
-export function saveSheet(lesson: Lesson, steps: readonly Step[]): void {
+export function saveSheet(lesson: Lesson, steps: readonly LessonStep[]): void {
   const sheet = writeSheet(lesson, steps, { draw, styles });
   download(sheet, `lesson-${lesson.name}.html`, 'text/html');
 }

@@ -6,7 +6,7 @@ import { StepScreen, Working } from '../../components/panels/step-screen.tsx';
 import { StatusIcon } from '../../components/widgets/icons.tsx';
 import { lessonName } from '../../data/state/model.ts';
 import { isSimulated, isStaticSite } from '../../data/state/simulated.ts';
-import type { Step } from '../../lessons/lesson.ts';
+import type { LessonStep } from '../../lessons/lesson.ts';
 import { canStart, endLesson, nextStep, predict, previousStep, requestedLesson } from '../../lessons/player.ts';
 import { type LessonProgress, lessonProgress } from '../../lessons/progress.ts';
 import { chapterUrls } from '../../text/chapters.ts';
@@ -40,7 +40,7 @@ const Frame = (props: FrameProps) => (
   <StepScreen {...props} onBack={previousStep} onNext={nextStep} onClose={endLesson} />
 );
 
-const rulesIn = (steps: readonly Step[]): readonly string[] => steps.flatMap(({ rule }) => rule ?? []);
+const rulesIn = (steps: readonly LessonStep[]): readonly string[] => steps.flatMap(({ rule }) => rule ?? []);
 
 function Progress(progress: LessonProgress) {
   const { lesson, steps, index, partIndex } = progress;
@@ -86,7 +86,7 @@ const StepText = ({
   step: { rule, text, options },
   ruleNumber,
 }: {
-  readonly step: Step;
+  readonly step: LessonStep;
   readonly ruleNumber: number;
 }) => (
   <>

@@ -3,11 +3,11 @@
 import { useMemo } from 'preact/hooks';
 import type { OrdinaryEntry } from '../../../../shared/monitor/facts/episodes.ts';
 import { hasEntered } from '../../../../shared/monitor/journal/lock-record.ts';
-import { castOf } from '../../../../shared/monitor/steps/cast.ts';
-import { entryTeller } from '../../../../shared/monitor/steps/lock/entry.ts';
-import { lockTellers } from '../../../../shared/monitor/steps/lock/tellers.ts';
+import { entryExplainer } from '../../../../shared/monitor/steps/lock/entry.ts';
+import { lockExplainers } from '../../../../shared/monitor/steps/lock/explainers.ts';
+import { labelNodes } from '../../../../shared/monitor/steps/node-labels.ts';
 import type { DiagramPicture, GroupPicture } from '../../../../shared/monitor/steps/pictures.ts';
-import type { StoryStep, Teller } from '../../../../shared/monitor/steps/story.ts';
+import type { Explainer, StoryStep } from '../../../../shared/monitor/steps/story.ts';
 import { KeyItem } from '../../components/pictures/key.tsx';
 import { Picture } from '../../components/pictures/picture.tsx';
 import { StepThroughButton } from '../../components/step-through/button.tsx';
@@ -18,21 +18,23 @@ import { type KeptEpisode, showPresent } from './kept-episode.ts';
 
 type Shown = OrdinaryEntry | KeptEpisode;
 
-const tellers = { ...lockTellers, entry: entryTeller };
+const explainers = { ...lockExplainers, entry: entryExplainer };
 /** The view has one figure, which scrolls if it must. */
 const anyWidth = Number.POSITIVE_INFINITY;
 
 export function EntryPicture({ shown, nowUs }: { readonly shown: Shown; readonly nowUs: number }) {
   const [box, size] = useSize<HTMLDivElement>();
-  const cast = castOf(store.hello.value?.cluster ?? []);
-  const teller: Teller<Shown> = tellers[shown.kind];
+  const nodeLabels = labelNodes(store.hello.value?.cluster ?? []);
+  const explainer: Explainer<Shown> = explainers[shown.kind];
   // A new object would draw the diagram again, and reset its scrolling.
-  const figure = useMemo(() => teller.figures(shown, cast, anyWidth)[0] as StoryStep, [JSON.stringify(shown)]);
+  const figure = useMemo(() => explainer.figures(shown, nodeLabels, anyWidth)[0] as StoryStep, [JSON.stringify(shown)]);
   const picture = figure.picture as DiagramPicture | GroupPicture;
   const { lanes, arrows, bars } = picture.kind === 'groups' ? picture.diagram : picture;
   // The panel beside a crash has the rest of its headline.
   const title =
-    shown.kind === 'crash' ? `Before and after ${cast.nameOf(shown.node)}’s crash` : teller.headline(shown, cast);
+    shown.kind === 'crash'
+      ? `Before and after ${nodeLabels.nameOf(shown.node)}’s crash`
+      : explainer.headline(shown, nodeLabels);
   const normalSize = lanes.length > 7 ? 12 : 14;
   const fontSize = isLecture.value ? Math.max(normalSize, largeFontSizeFor(size, lanes.length)) : normalSize;
   const isEntry = shown.kind === 'entry';
@@ -51,7 +53,7 @@ export function EntryPicture({ shown, nowUs }: { readonly shown: Shown; readonly
           )}
         </>
       }
-      button={<StepThroughButton tell={() => teller.story(shown, cast, size.width)} />}
+      button={<StepThroughButton tell={() => explainer.story(shown, nodeLabels, size.width)} />}
     >
       <div class="drawing" style={{ '--lanes': lanes.length }} ref={box}>
         {picture.kind === 'groups' ? (

@@ -1,13 +1,13 @@
 /** Chooses the episode that the Lock view keeps until the next action: a crash of the holder, or competing requests. */
 
 import { signal } from '@preact/signals';
-import type { Crash, Crowd, Episode } from '../../../../shared/monitor/facts/episodes.ts';
+import type { Contention, Crash, Episode } from '../../../../shared/monitor/facts/episodes.ts';
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { hasEntered, lockEpisodeUpTo } from '../../../../shared/monitor/journal/lock-record.ts';
 import { store } from '../../data/state/model.ts';
 import { type Scene, sceneOf } from './scene.ts';
 
-export type KeptEpisode = Crash | Crowd;
+export type KeptEpisode = Crash | Contention;
 
 /** When the user last went back to the present. */
 const dismissedUs = signal(Number.NEGATIVE_INFINITY);

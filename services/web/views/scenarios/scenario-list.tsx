@@ -6,13 +6,13 @@ import { customClusters } from '../../data/simulation/experiment/presets.ts';
 import { scenarioTopics } from './built-in.ts';
 import './scenarios.css';
 
-interface Entry {
+interface ListedScenario {
   readonly name: string;
   readonly title: string;
   readonly experiment: Experiment;
 }
 
-const topics: readonly { readonly title: string; readonly entries: readonly Entry[] }[] = [
+const topics: readonly { readonly title: string; readonly entries: readonly ListedScenario[] }[] = [
   ...scenarioTopics.map(({ title, scenarios }) => ({
     title,
     entries: scenarios.map(({ name, title }) => ({ name, title, experiment: { scenario: name, edits: [] } })),

@@ -6,7 +6,7 @@ import { describeChange, isEmptySwitch } from '../../sentences/changes.ts';
 import type { Fact } from '../../sentences/facts.ts';
 import { formatOffset } from '../../sentences/format.ts';
 import type { ChartLabel, ChartLine, ChartPicture } from '../pictures.ts';
-import type { Cast } from '../story.ts';
+import type { NodeLabels } from '../story.ts';
 
 export const offsetTitle = 'offset from true time';
 /** The chart of a run always has room for a clock that comes back this far beyond the others. */
@@ -19,7 +19,7 @@ function linesOf(
   samples: readonly ClockSample[],
   starts: readonly ClockStart[],
   positionOf: (atUs: number) => number,
-  { nodes }: Cast,
+  { nodes }: NodeLabels,
 ): readonly ChartLine[] {
   const beginning = samples.find(({ errorsUs }) => errorsUs.some((us) => us !== null));
   return nodes.flatMap(({ id, name, hue, role }, column) => {
@@ -44,7 +44,7 @@ export function chartOf(
   { fromUs, samples, starts }: Pick<Convergence, 'fromUs' | 'samples' | 'starts'>,
   origin: string,
   changes: readonly Change[],
-  cast: Cast,
+  nodeLabels: NodeLabels,
 ): ChartPicture {
   const spanUs = Math.max(1e6, Number(samples.at(-1)?.atUs) - fromUs);
   const positionOf = (atUs: number): number => Math.max(0, atUs - fromUs) / spanUs;
@@ -53,14 +53,14 @@ export function chartOf(
     title: offsetTitle,
     timeTitle: `time since the ${origin}`,
     namesAt: 'start',
-    lines: linesOf(samples, starts, positionOf, cast),
+    lines: linesOf(samples, starts, positionOf, nodeLabels),
     times: ticksOf(spanUs),
     marks: changes.map((change) => ({
       position: Math.min(1, positionOf(change.fromUs)),
       text:
         shortLabels[change.kind] ??
         (change.kind === 'command' ? change.commands?.[0]?.verb : undefined) ??
-        describeChange(change, cast.nameOf),
+        describeChange(change, nodeLabels.nameOf),
     })),
   };
 }
@@ -79,7 +79,7 @@ export function samplesOfRun({ curve, episodes }: JournalPart): readonly ClockSa
 function omitFarReturns(
   all: readonly ClockSample[],
   episodes: JournalPart['episodes'],
-  { nodes }: Cast,
+  { nodes }: NodeLabels,
 ): { readonly samples: readonly ClockSample[]; readonly omissions: readonly Fact[] } {
   const returns = episodes
     .filter((one) => one.kind === 'convergence')
@@ -114,14 +114,14 @@ function omitFarReturns(
 /** Returns `undefined` if no clock has run yet. `notes` explain the chart, and say what it leaves out. */
 export function chartOfRun(
   journal: JournalPart,
-  cast: Cast,
+  nodeLabels: NodeLabels,
   startUs = 0,
 ): (ChartPicture & { readonly notes: readonly Fact[] }) | undefined {
-  const { samples, omissions } = omitFarReturns(samplesOfRun(journal), journal.episodes, cast);
+  const { samples, omissions } = omitFarReturns(samplesOfRun(journal), journal.episodes, nodeLabels);
   const changes = journal.changes.filter((change, i) => (change.kind !== 'started' || i > 0) && !isEmptySwitch(change));
   const { starts = [] } = journal.episodes.find((episode) => episode.kind === 'convergence') ?? {};
   if (samples.length === 0) return undefined;
-  const chart = chartOf({ fromUs: startUs, samples, starts }, 'start', changes, cast);
+  const chart = chartOf({ fromUs: startUs, samples, starts }, 'start', changes, nodeLabels);
   const notes: Fact[] = [{ kind: 'offset-key' }];
   if (chart.lines.some(({ isDevice }) => isDevice)) notes.push({ kind: 'device-key' });
   if (changes.length > 0) notes.push({ kind: 'marks-key' });

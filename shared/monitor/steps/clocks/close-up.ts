@@ -2,12 +2,12 @@
 
 import type { CloseUp } from '../../facts/episodes.ts';
 import type { ChartPicture } from '../pictures.ts';
-import type { Cast } from '../story.ts';
+import type { NodeLabels } from '../story.ts';
 import { offsetTitle, ticksOf } from './charts.ts';
 
 export function chartOfCloseUp(
   { fromUs, toUs, limits, lines, rounds, widest }: CloseUp,
-  { nodes }: Cast,
+  { nodes }: NodeLabels,
 ): ChartPicture {
   const positionOf = (atUs: number): number => (atUs - fromUs) / (toUs - fromUs);
   return {

@@ -4,7 +4,7 @@ import { fineUnitUs, formatterFor } from '../../sentences/arithmetic.ts';
 import type { Fact } from '../../sentences/facts.ts';
 import { arrowOf } from '../arrows.ts';
 import { type DiagramPicture, markAt } from '../pictures.ts';
-import type { Cast, Draft } from '../story.ts';
+import type { Draft, NodeLabels } from '../story.ts';
 import { type CorrectionOf, type ExplanationDraft, lanesOf } from './explanation.ts';
 import { draftFit } from './fit.ts';
 
@@ -12,7 +12,7 @@ const maxRoundingUs = 20;
 /** The unfinished slew is inferred. With a fitted line, the rate correction blurs it, so a small one is left out. */
 const fittedSlew = { minUs: 5_000, unitUs: 1_000, maxBlurUs: 2_500 };
 
-export function draftExchange(correction: CorrectionOf<'exchange'>, cast: Cast): ExplanationDraft {
+export function draftExchange(correction: CorrectionOf<'exchange'>, nodeLabels: NodeLabels): ExplanationDraft {
   const { event, sample, rank, aloneUs, later, fit, messages, absences, limits } = correction;
   const { node, samples: exchanges } = event;
   const server = sample.of;
@@ -52,7 +52,7 @@ export function draftExchange(correction: CorrectionOf<'exchange'>, cast: Cast):
   const servedUs = reply?.sentUs ?? sample.trueUs - sample.roundTrip / 2;
   const picture: DiagramPicture = {
     kind: 'diagram',
-    lanes: [sample.of, event.node].flatMap((id) => lanesOf(cast, [id])),
+    lanes: [sample.of, event.node].flatMap((id) => lanesOf(nodeLabels, [id])),
     arrows: request && reply ? [request, reply] : [],
     marks: [
       markAt(event.node, sentUs, `T0 = ${ms(t0)}`),
@@ -71,7 +71,7 @@ export function draftExchange(correction: CorrectionOf<'exchange'>, cast: Cast):
     ? { kind: 'fits-instead', node, exchanges: fit.exchanges }
     : { kind: 'combines-instead', node, exchanges };
   const last: Draft = fit
-    ? draftFit(instead, fit, { us: event.by, unitUs: fineUnitUs }, cast, fit.readings.length - 1 - later)
+    ? draftFit(instead, fit, { us: event.by, unitUs: fineUnitUs }, nodeLabels, fit.readings.length - 1 - later)
     : { text: isAlone ? [adjusted] : [instead, { kind: 'combined-adjustment', byUs: event.by }], picture };
   return {
     subject: { kind: 'exchange-subject', rank, exchanges },

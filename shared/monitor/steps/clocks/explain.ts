@@ -8,7 +8,7 @@ import { describeFact, describeFacts, type Fact } from '../../sentences/facts.ts
 import { arrowOf, factsOf, labelled } from '../arrows.ts';
 import { pageOf } from '../pages.ts';
 import type { OffsetPicture } from '../pictures.ts';
-import { type Cast, type Draft, wordDraft } from '../story.ts';
+import { type Draft, type NodeLabels, wordDraft } from '../story.ts';
 import { draftExchange } from './exchange.ts';
 import { type CorrectionOf, type Explanation, type ExplanationDraft, lanesOf } from './explanation.ts';
 import { draftRound } from './round.ts';
@@ -16,7 +16,10 @@ import { draftRound } from './round.ts';
 const { ms, signed } = formatterFor(fineUnitUs);
 
 /** The messages of a node, one group in each step, and its adjustment. */
-function draftMessages(correction: CorrectionOf<'selection' | 'program' | 'adoption'>, cast: Cast): readonly Draft[] {
+function draftMessages(
+  correction: CorrectionOf<'selection' | 'program' | 'adoption'>,
+  nodeLabels: NodeLabels,
+): readonly Draft[] {
   const { event, messages, absences, untilUs } = correction;
   const arrows = messages.map((message) => arrowOf(message, absences, undefined, untilUs));
   const mark: Mark = {
@@ -25,7 +28,7 @@ function draftMessages(correction: CorrectionOf<'selection' | 'program' | 'adopt
     kind: 'step',
     ...labelled({ kind: 'adjusts', byUs: event.by }),
   };
-  const lanes = lanesOf(cast, [event.node, ...arrows.flatMap(({ from, to }) => [from, to])]);
+  const lanes = lanesOf(nodeLabels, [event.node, ...arrows.flatMap(({ from, to }) => [from, to])]);
   const diagram = { lanes, arrows, marks: [mark], bars: [] };
   const groups = stepsFor(diagram, 0, 1);
   return groups.map((group, i) => ({
@@ -42,21 +45,21 @@ function wholeOf(steps: readonly Draft[]): Draft | undefined {
     : undefined;
 }
 
-function draftSelection(correction: CorrectionOf<'selection'>, cast: Cast): ExplanationDraft {
+function draftSelection(correction: CorrectionOf<'selection'>, nodeLabels: NodeLabels): ExplanationDraft {
   const { node, by: byUs, truechimers } = correction.event;
   const offsets = correction.samples
     .toSorted((a, b) => a.of - b.of)
     .map(({ of, offset: us, error: boundUs }) => ({ of, us, boundUs, isLeftOut: !truechimers.includes(of) }));
   const rows = offsets.flatMap(({ of, ...row }) => {
     const text = `${signed(row.us)} ±${ms(row.boundUs)}${row.isLeftOut ? ', left out' : ''}`;
-    return lanesOf(cast, [of]).map(({ label, hue }) => ({ ...row, label, hue, text }));
+    return lanesOf(nodeLabels, [of]).map(({ label, hue }) => ({ ...row, label, hue, text }));
   });
-  const readings: OffsetPicture = { kind: 'offsets', reference: `${cast.nameOf(node)}’s clock`, rows };
+  const readings: OffsetPicture = { kind: 'offsets', reference: `${nodeLabels.nameOf(node)}’s clock`, rows };
   const picture = { ...readings, mean: { us: byUs, text: signed(byUs) } };
   const outcome: Fact = { kind: 'selected', node, followed: truechimers.length, servers: rows.length, byUs };
   // No event records the servers’ own error bounds. The picture therefore cannot show them, and its key says so.
   const widening: Fact = { kind: 'server-errors-key', node };
-  const messages = draftMessages(correction, cast);
+  const messages = draftMessages(correction, nodeLabels);
   return {
     subject: { kind: 'selection-subject' },
     outcome,
@@ -73,10 +76,10 @@ function draftSelection(correction: CorrectionOf<'selection'>, cast: Cast): Expl
   };
 }
 
-export function draftCorrection(correction: Correction, cast: Cast): ExplanationDraft {
-  if (correction.kind === 'round') return draftRound(correction, cast);
-  if (correction.kind === 'exchange') return draftExchange(correction, cast);
-  if (correction.kind === 'selection') return draftSelection(correction, cast);
+export function draftCorrection(correction: Correction, nodeLabels: NodeLabels): ExplanationDraft {
+  if (correction.kind === 'round') return draftRound(correction, nodeLabels);
+  if (correction.kind === 'exchange') return draftExchange(correction, nodeLabels);
+  if (correction.kind === 'selection') return draftSelection(correction, nodeLabels);
   const { node } = correction.event;
   if (correction.kind === 'refusal') {
     const { event } = correction;
@@ -86,7 +89,7 @@ export function draftCorrection(correction: Correction, cast: Cast): Explanation
     return { subject, outcome, working: [], key: [], title: subject, steps: [] };
   }
   const isProgram = correction.kind === 'program';
-  const steps = draftMessages(correction, cast);
+  const steps = draftMessages(correction, nodeLabels);
   return {
     subject: { kind: isProgram ? 'program-subject' : 'adoption-subject' },
     outcome: { kind: isProgram ? 'program-moved' : 'adopted', node, byUs: correction.event.by },
@@ -98,16 +101,19 @@ export function draftCorrection(correction: Correction, cast: Cast): Explanation
   };
 }
 
-export function explainCorrection(correction: Correction, cast: Cast): Explanation {
-  const { subject, outcome, messages, working, key, title, steps, ...picture } = draftCorrection(correction, cast);
-  const describe = (fact: Fact): string => describeFact(fact, cast.nameOf);
+export function explainCorrection(correction: Correction, nodeLabels: NodeLabels): Explanation {
+  const { subject, outcome, messages, working, key, title, steps, ...picture } = draftCorrection(
+    correction,
+    nodeLabels,
+  );
+  const describe = (fact: Fact): string => describeFact(fact, nodeLabels.nameOf);
   return {
     ...picture,
     subject: describe(subject),
     outcome: describe(outcome),
-    messages: messages && wordDraft(messages, cast.nameOf),
+    messages: messages && wordDraft(messages, nodeLabels.nameOf),
     working: working.map(describe),
-    key: describeFacts(key, cast.nameOf),
-    story: { title: describe(title), steps: steps.map((step) => wordDraft(step, cast.nameOf)) },
+    key: describeFacts(key, nodeLabels.nameOf),
+    story: { title: describe(title), steps: steps.map((step) => wordDraft(step, nodeLabels.nameOf)) },
   };
 }

@@ -1,7 +1,7 @@
 import type { Correction } from '../../facts/episodes.ts';
 import type { Fact } from '../../sentences/facts.ts';
 import type { LessonNode, Picture } from '../pictures.ts';
-import type { Cast, Draft, Story, StoryStep } from '../story.ts';
+import type { Draft, NodeLabels, Story, StoryStep } from '../story.ts';
 
 /** A correction in the form of the lessons: as a whole, and in steps. */
 export interface Explanation {
@@ -32,5 +32,5 @@ export interface ExplanationDraft {
 export type CorrectionOf<Kind> = Correction & { readonly kind: Kind };
 
 /** Clock algorithms do not compare ids, so a lane has only the name. */
-export const lanesOf = ({ nodes }: Cast, ids: readonly number[]): readonly LessonNode[] =>
+export const lanesOf = ({ nodes }: NodeLabels, ids: readonly number[]): readonly LessonNode[] =>
   nodes.filter(({ id }) => ids.includes(id)).map((node) => ({ ...node, label: node.name }));

@@ -3,7 +3,7 @@
 import type { Fit } from '../../facts/episodes.ts';
 import { formatterOfRound } from '../../sentences/arithmetic.ts';
 import type { Fact } from '../../sentences/facts.ts';
-import type { Cast, Draft } from '../story.ts';
+import type { Draft, NodeLabels } from '../story.ts';
 
 /** What the line gives: the offset of the node `of`, or else an adjustment. */
 interface Result {
@@ -13,12 +13,12 @@ interface Result {
 }
 
 /** `opening` says who fits the line. `marked` is the index of the exchange that the earlier steps have shown. */
-export function draftFit(opening: Fact, fit: Fit, result: Result, cast: Cast, marked = -1): Draft {
+export function draftFit(opening: Fact, fit: Fit, result: Result, nodeLabels: NodeLabels, marked = -1): Draft {
   const { us, unitUs } = result;
-  const name = result.of === undefined ? 'adjustment' : `${cast.nameOf(result.of)}’s offset`;
+  const name = result.of === undefined ? 'adjustment' : `${nodeLabels.nameOf(result.of)}’s offset`;
   const text = formatterOfRound(unitUs).signed(us);
   const { of, exchanges, readings, isLimited } = fit;
-  const hue = cast.nodes.find(({ id }) => id === of)?.hue ?? 0;
+  const hue = nodeLabels.nodes.find(({ id }) => id === of)?.hue ?? 0;
   const positionOf = (index: number): number => (index + 0.5) / readings.length;
   const shown: readonly Fact[] = readings.length < exchanges ? [{ kind: 'dots-shown', count: readings.length }] : [];
   return {

@@ -1,14 +1,14 @@
 /** A round of Berkeley's algorithm. */
 
 import { median } from '../../../core/maths.ts';
-import type { Step } from '../../../diagrams/in-groups.ts';
+import type { DiagramStep } from '../../../diagrams/in-groups.ts';
 import { isLargeAdjustment } from '../../journal/corrections.ts';
 import { averageNameOf, fineUnitUs, formatterOfRound, noteMinutes } from '../../sentences/arithmetic.ts';
 import type { Fact } from '../../sentences/facts.ts';
 import { type Move, moves, type RoundOutcome } from '../../sentences/round.ts';
 import { arrowOf, factsOf, failuresOf } from '../arrows.ts';
 import { type GroupPicture, markAt, type OffsetPicture } from '../pictures.ts';
-import type { Cast, Draft } from '../story.ts';
+import type { Draft, NodeLabels } from '../story.ts';
 import { type CorrectionOf, type ExplanationDraft, lanesOf } from './explanation.ts';
 import { draftFit } from './fit.ts';
 
@@ -39,7 +39,7 @@ function findGroup({ event, clocks }: Round, voteUs: number): Round['clocks'] {
   return [voters, others].find((group) => group.length > 0 && givesVote(group)) ?? [];
 }
 
-export function draftRound(correction: Round, cast: Cast): ExplanationDraft {
+export function draftRound(correction: Round, nodeLabels: NodeLabels): ExplanationDraft {
   const { event, sizeUs, fit, repeats, limits, absences, untilUs } = correction;
   const { counted = [], agreeing } = event;
   const unitUs = sizeUs >= minSecondsUs ? 10_000 : sizeUs > maxFineUs ? 1_000 : fineUnitUs;
@@ -52,11 +52,11 @@ export function draftRound(correction: Round, cast: Cast): ExplanationDraft {
   const terms = counted.map(({ of, offset }) => (of === event.node ? voteUs : round(offset)));
   const averageUs = roundAverage(rule, terms, event.average);
   const read = correction.clocks.flatMap(({ id, us, isLeftOut }) =>
-    lanesOf(cast, [id]).map((lane) => ({ ...lane, us: round(us), isLeftOut, move: moveOf(correction, id) })),
+    lanesOf(nodeLabels, [id]).map((lane) => ({ ...lane, us: round(us), isLeftOut, move: moveOf(correction, id) })),
   );
   const withMove = (move: Move) => idsOf(read.filter((clock) => clock.move === move));
   const leftOut = idsOf(read.filter(({ isLeftOut }) => isLeftOut));
-  const unread = cast.nodes.filter(({ id, role }) => role === 'member' && read.every((clock) => clock.id !== id));
+  const unread = nodeLabels.nodes.filter(({ id, role }) => role === 'member' && read.every((clock) => clock.id !== id));
   const [exception] = [
     ...onlyIf(voteUs !== 0, { kind: 'new-leader', leader, us: voteUs, unitUs }),
     ...onlyIf(unread.length > 0, { kind: 'no-reading', nodes: idsOf(unread) }),
@@ -78,7 +78,7 @@ export function draftRound(correction: Round, cast: Cast): ExplanationDraft {
 
   const before: OffsetPicture = {
     kind: 'offsets',
-    reference: `${cast.nameOf(leader)}’s clock`,
+    reference: `${nodeLabels.nameOf(leader)}’s clock`,
     minRangeUs,
     mean: { us: averageUs, text: `${rule} ${signed(averageUs)}` },
     rows: read.map(({ id, label, hue, us, isLeftOut }) => {
@@ -96,11 +96,11 @@ export function draftRound(correction: Round, cast: Cast): ExplanationDraft {
     ({ id, us, move }): Fact => ({ kind: 'adjustment-sum', node: id, averageUs, us, unitUs, move }),
   );
 
-  const [polls, reports, adjusts] = ['POLL', 'REPORT', 'ADJUST'].map((label): Step => {
+  const [polls, reports, adjusts] = ['POLL', 'REPORT', 'ADJUST'].map((label): DiagramStep => {
     const sent = correction.messages.filter(({ sentUs }) => sentUs <= untilUs);
     const arrows = sent.map((message) => arrowOf(message, absences, undefined, untilUs));
     return { kind: 'send', label, arrows: arrows.filter((arrow) => arrow.label === label), marks: [] };
-  }) as [Step, Step, Step];
+  }) as [DiagramStep, DiagramStep, DiagramStep];
   const marks = read.flatMap(({ id, us, move }) => {
     const answer = correction.answers.find(({ node }) => node === id);
     const isMade = answer !== undefined && (move === 'step' || move === 'slew');
@@ -109,7 +109,7 @@ export function draftRound(correction: Round, cast: Cast): ExplanationDraft {
   const groups = [polls, reports, adjusts, { kind: 'step' as const, label: 'adjustment', arrows: [], marks }].filter(
     (group) => group.arrows.length + group.marks.length > 0,
   );
-  const lanes = lanesOf(cast, idsOf([...read, ...unread]));
+  const lanes = lanesOf(nodeLabels, idsOf([...read, ...unread]));
   const measured = lanes.map((lane) => {
     const us = read.find(({ id }) => id === lane.id)?.us;
     return us === undefined ? lane : { ...lane, label: `${lane.name} ${signed(us)}` };
@@ -117,7 +117,7 @@ export function draftRound(correction: Round, cast: Cast): ExplanationDraft {
   const arrows = groups.flatMap((group) => group.arrows);
   const whole: GroupPicture = { kind: 'groups', diagram: { lanes: measured, arrows, marks, bars: [] }, groups };
   /** A page may lack the messages of a round. */
-  function draftGroup(group: Step, more: Fact, rest?: Partial<Draft>): readonly Draft[] {
+  function draftGroup(group: DiagramStep, more: Fact, rest?: Partial<Draft>): readonly Draft[] {
     if (!groups.includes(group)) return [];
     const diagram = group === polls || (group === reports && fit) ? { ...whole.diagram, lanes } : whole.diagram;
     const picture = { ...whole, diagram, count: groups.indexOf(group) + 1 };
@@ -129,7 +129,12 @@ export function draftRound(correction: Round, cast: Cast): ExplanationDraft {
     const clock = correction.clocks.find(({ id }) => id === fit?.of);
     if (fit === undefined || clock === undefined) return [];
     const { of, exchanges } = fit;
-    const draft = draftFit({ kind: 'fits', node: leader, of, exchanges }, fit, { of, us: clock.us, unitUs }, cast);
+    const draft = draftFit(
+      { kind: 'fits', node: leader, of, exchanges },
+      fit,
+      { of, us: clock.us, unitUs },
+      nodeLabels,
+    );
     return [{ ...draft, text: [...draft.text, ...onlyIf(read.length > 2, { kind: 'own-lines' })] }];
   }
 
@@ -168,7 +173,7 @@ export function draftRound(correction: Round, cast: Cast): ExplanationDraft {
   return {
     subject: { kind: 'round-subject', round: event.round },
     outcome: { kind: 'round-outcome', ...findOutcome() },
-    picture: { ...before, heading: `offset from ${cast.nameOf(leader)}`, rows: after },
+    picture: { ...before, heading: `offset from ${nodeLabels.nameOf(leader)}`, rows: after },
     messages: {
       text: [],
       picture: whole,

@@ -14,7 +14,7 @@ import {
 } from '../../journal/lock-record.ts';
 import { hasCoordinator, hasToken, purposeOf, senderOf } from '../../sentences/algorithms.ts';
 import { describeFact, type Fact } from '../../sentences/facts.ts';
-import { type Cast, type Draft, type Teller, wordDraft } from '../story.ts';
+import { type Draft, type Explainer, type NodeLabels, wordDraft } from '../story.ts';
 import { leads } from './pictures.ts';
 import { notesIf, tellLock } from './story.ts';
 import { diagramOf, type LockArrow, messagesInSpan, timelineOf } from './timeline.ts';
@@ -130,9 +130,9 @@ function explainEntry(record: OrdinaryEntry): readonly Fact[] {
 }
 
 /** Every node's events keep their order. Bars show who waits and who is inside, so few marks are needed. */
-function drawEntry(record: OrdinaryEntry, cast: Cast): Draft {
+function drawEntry(record: OrdinaryEntry, nodeLabels: NodeLabels): Draft {
   const { subject, entries } = record;
-  const whole = diagramOf(record, cast);
+  const whole = diagramOf(record, nodeLabels);
   const own = ownMessagesOf(subject, entries, record.messages);
   const isOwn = ({ message }: LockArrow): boolean =>
     own.includes(message) || senderOf(message.kind)?.topology === 'ring';
@@ -166,8 +166,9 @@ function drawEntry(record: OrdinaryEntry, cast: Cast): Draft {
   };
 }
 
-export const entryTeller: Teller<OrdinaryEntry> = {
+export const entryExplainer: Explainer<OrdinaryEntry> = {
   headline: (record, { nameOf }) => describeFact(summariseEntry(record), nameOf),
-  figures: (record, cast) => [wordDraft(drawEntry(record, cast), cast.nameOf)],
-  story: (record, cast) => tellLock(record, timelineOf(record, diagramOf(record, cast)), drawEntry(record, cast), cast),
+  figures: (record, nodeLabels) => [wordDraft(drawEntry(record, nodeLabels), nodeLabels.nameOf)],
+  story: (record, nodeLabels) =>
+    tellLock(record, timelineOf(record, diagramOf(record, nodeLabels)), drawEntry(record, nodeLabels), nodeLabels),
 };

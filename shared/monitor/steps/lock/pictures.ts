@@ -1,6 +1,6 @@
 /** The textbook's pictures of a lock: the coordinator's queue, the token on its ring, and the deferred replies. */
 
-import type { Entry as Algorithm } from '../../../runtime/node/catalogue.ts';
+import type { CatalogueEntry as Algorithm } from '../../../runtime/node/catalogue.ts';
 import type { LockEntry as Entry, RecordedMessage as Message } from '../../facts/episodes.ts';
 import { knowsRequest, never } from '../../journal/lock-record.ts';
 import { purposeOf } from '../../sentences/algorithms.ts';

@@ -8,7 +8,7 @@ import { factsOf } from '../arrows.ts';
 import { maxRingSize } from '../election/ring.ts';
 import { pageOf } from '../pages.ts';
 import type { Picture } from '../pictures.ts';
-import { type Cast, type Draft, type StepFacts, type Story, wordDraft } from '../story.ts';
+import { type Draft, type NodeLabels, type StepFacts, type Story, wordDraft } from '../story.ts';
 import { drawLock, findToken, momentOf } from './pictures.ts';
 import type { LockGroup, Timeline } from './timeline.ts';
 
@@ -96,7 +96,7 @@ export function tellLock(
   episode: LockEpisode | OrdinaryEntry,
   whole: Timeline,
   ending: StepFacts & { readonly picture?: Picture },
-  { nodes, nameOf }: Cast,
+  { nodes, nameOf }: NodeLabels,
 ): Story {
   const { kind, algorithm, lacksMessages } = episode;
   const members = nodes.filter(({ role }) => role === 'member');

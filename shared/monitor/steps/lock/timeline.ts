@@ -1,11 +1,11 @@
-import { type Step, stepsFor } from '../../../diagrams/in-groups.ts';
+import { type DiagramStep, stepsFor } from '../../../diagrams/in-groups.ts';
 import type { Arrow, Bar, Mark, StepDiagram } from '../../../diagrams/types.ts';
 import type { LockEntry, LockRecord, LockStep, RecordedMessage, Span } from '../../facts/episodes.ts';
 import { knowsRequest, never } from '../../journal/lock-record.ts';
 import { purposeOf } from '../../sentences/algorithms.ts';
 import { arrowOf, labelled } from '../arrows.ts';
 import { absenceMarksOf } from '../periods.ts';
-import type { Cast } from '../story.ts';
+import type { NodeLabels } from '../story.ts';
 
 export interface LockArrow extends Arrow {
   readonly message: RecordedMessage;
@@ -19,7 +19,7 @@ export type LockMark = Mark &
     | { readonly what: 'recovery'; readonly step: LockStep }
   );
 
-export interface LockGroup extends Step {
+export interface LockGroup extends DiagramStep {
   readonly arrows: LockArrow[];
   readonly marks: LockMark[];
 }
@@ -114,7 +114,7 @@ function barsOf({ span: [fromUs, toUs], entries, absences }: LockRecord): readon
 }
 
 /** `steps` are those of a crash. */
-export function diagramOf(record: LockRecord, { nodes }: Cast, steps: readonly LockStep[] = []): LockDiagram {
+export function diagramOf(record: LockRecord, { nodes }: NodeLabels, steps: readonly LockStep[] = []): LockDiagram {
   const lanes = nodes.filter(({ role }) => role === 'member');
   const { span, entries, absences, recoveries } = record;
   const isRecorded = (step: LockStep): boolean =>

@@ -74,7 +74,7 @@ function drawAlone(random: Random, count: number): Setup {
  * rounds, requests cross on the links or arrive while a node is inside. One node also requests alone, so that it has
  * made more requests than the others.
  */
-function drawCrowd(random: Random, count: number): Setup {
+function drawContention(random: Random, count: number): Setup {
   const ids = idsUpTo(count);
   const eager = pick(random, ids);
   const rounds = [0, 25, 'alone', 'alone', 25, 5, 25, 0, 40, 25, 5, 25].flatMap((gap, round) => {
@@ -180,7 +180,7 @@ const basicStages = (algorithmChecks: readonly Rule[]): readonly StagePlan[] => 
     seeds: 8,
     checks,
     algorithmChecks,
-    draw: (context) => aimPause(context, drawCrowd(context.random, context.cycle([4, 3, 5, 3]))),
+    draw: (context) => aimPause(context, drawContention(context.random, context.cycle([4, 3, 5, 3]))),
   },
 ];
 
@@ -217,7 +217,7 @@ export const ricartAgrawalaStages: readonly StagePlan[] = [
     seeds: 2,
     checks: [...checks, entryCost],
     algorithmChecks: asksEveryNode,
-    draw: ({ random, cycle }) => drawCrowd(random, cycle([4, 3])),
+    draw: ({ random, cycle }) => drawContention(random, cycle([4, 3])),
   },
   ...hardStages(asksEveryNode),
   {

@@ -1,6 +1,6 @@
 /** Writes a task of a record with a student's own program: its source, its run, its check, and the worked answer. */
 import { printable, printableLines } from '../../../core/text/printable.ts';
-import { type Entry, keepTogether, type ReportSource, tag, writeGiven } from '../record.ts';
+import { keepTogether, type RecordTask, type ReportSource, tag, writeGiven } from '../record.ts';
 import { outputClass, type WorkedAnswer, writeFigure, writeInput } from '../report.ts';
 import type { Account } from './account.ts';
 import type { ProgramTask } from './types.ts';
@@ -79,7 +79,7 @@ function describeRun(run: OwnWork['run']): string {
 }
 
 /** The program and its check, for the end of a record with many tasks. */
-export const toSharedProgram = ({ sources, check }: Omit<OwnWork, 'run'>): NonNullable<Entry['program']> => ({
+export const toSharedProgram = ({ sources, check }: Omit<OwnWork, 'run'>): NonNullable<RecordTask['program']> => ({
   title: sources.map(({ name }) => printable(name)).join(', '),
   outcome: describeCheck(check),
   sections: [...writeSources(sources), writeCheck(check)],
@@ -98,7 +98,7 @@ export function toProgramEntry(
   { sources, run, check }: OwnWork,
   source: ReportSource,
   isBrief = false,
-): Entry {
+): RecordTask {
   const { given, remarks } = 'reason' in run ? worked : run;
   // The program's input leaves out what describes only Lockstep's algorithm.
   const onlyWorked = worked.given.filter(([label]) => !given.some(([other]) => other === label));

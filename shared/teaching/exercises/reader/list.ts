@@ -72,7 +72,7 @@ export function groupItems<T>(items: readonly T[], continues: (item: T, before: 
   return starts.map((start, i) => items.slice(start, starts[i + 1]));
 }
 
-export interface Entry extends Item {
+export interface LabelledItem extends Item {
   readonly label: string | undefined;
 }
 
@@ -86,7 +86,7 @@ const labelled = [
 ];
 
 /** Splits a list whose items may have labels. */
-export const splitEntries = (text: string): readonly Entry[] =>
+export const splitEntries = (text: string): readonly LabelledItem[] =>
   splitList(text.replaceAll(/ ?[:=] ?\t+ ?/g, '=')).map(({ text: item, joiner }) => {
     const [, label, value = item] = labelled.map((form) => form.exec(item)).find(Boolean) ?? [];
     return { label: label?.trim(), text: value.trim(), joiner };
@@ -97,12 +97,12 @@ export const kindOf = ({ joiner }: Item): string =>
   isArrow(joiner) ? '>' : ([';', ',', '\n\n', '\n', '\t'].find((mark) => joiner.includes(mark)) ?? joiner.trim());
 
 /** Two items without labels: a whole number and any value, or a name and a value that is no name. */
-const canBePair = (pair: readonly Entry[]): boolean =>
+const canBePair = (pair: readonly LabelledItem[]): boolean =>
   pair.every(({ label }) => label === undefined) &&
   /^(?:\d{1,4}\n.+|\p{L}.*\n\P{L}.*)$/u.test(pair.map(({ text }) => text).join('\n'));
 
 /** The lines of a list, if there are several and each could be a label and its value. */
-export function findLinesOfTwo(items: readonly Entry[]): readonly Entry[] | undefined {
+export function findLinesOfTwo(items: readonly LabelledItem[]): readonly LabelledItem[] | undefined {
   const lines = groupItems(items, ({ joiner }) => !joiner.includes('\n'));
   if (lines.length < 2 || !lines.every((line) => line.length === 2 && canBePair(line))) return undefined;
   return lines.flatMap(([a, b]) => (a && b ? { ...b, label: a.text } : []));
@@ -112,25 +112,27 @@ const countUp = (all: readonly string[]): boolean => [0, 1].some((n) => all.ever
 
 /** A list, divided into groups by one kind of separator. `1 -> 140, 2 -> 134` has two groups for the arrow. */
 interface Division {
-  readonly items: readonly Entry[];
+  readonly items: readonly LabelledItem[];
   /** The kind of separator inside the groups. */
   readonly kind: string;
-  readonly groups: readonly (readonly Entry[])[];
+  readonly groups: readonly (readonly LabelledItem[])[];
   /** The groups that have more than one item. */
-  readonly pairs: readonly (readonly Entry[])[];
+  readonly pairs: readonly (readonly LabelledItem[])[];
   /** The first item of each pair, which may be its label. */
   readonly keys: readonly string[];
   /** Whether the labels of this field are the ids of processes. */
   readonly areIds: boolean;
 }
 
-function divide(items: readonly Entry[], kind: string, areIds: boolean): Division {
+function divide(items: readonly LabelledItem[], kind: string, areIds: boolean): Division {
   const groups = groupItems(items, (item) => kindOf(item) === kind);
   const pairs = groups.filter(({ length }) => length > 1);
   return { items, kind, groups, pairs, keys: pairs.map(([key]) => key?.text ?? ''), areIds };
 }
 
-const separatorKindsOf = (items: readonly Entry[]): readonly string[] => [...new Set(items.slice(1).map(kindOf))];
+const separatorKindsOf = (items: readonly LabelledItem[]): readonly string[] => [
+  ...new Set(items.slice(1).map(kindOf)),
+];
 
 /** An arrow or a tab binds a value to its label, as in `1 -> 140`. The comma in `1, 140` does not. */
 const bindsValues = ({ kind }: Division): boolean => kind === '>' || kind === '\t';
@@ -187,7 +189,7 @@ const isLikely = (division: Division): boolean =>
   hasIdentifyingKeys(division) ? !runsOverLines(division) : isCertain(division);
 
 interface Pairs {
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LabelledItem[];
   readonly isCertain: boolean;
   readonly isLikely: boolean;
 }
@@ -196,7 +198,7 @@ interface Pairs {
  * A second kind of separator means structure. Finds the first kind that divides a list into groups of a label and its
  * value. With `areIds`, the labels of the field are the ids of processes.
  */
-export function findPairs(items: readonly Entry[], areIds = false): Pairs | undefined {
+export function findPairs(items: readonly LabelledItem[], areIds = false): Pairs | undefined {
   const division = separatorKindsOf(items)
     .map((kind) => divide(items, kind, areIds))
     .find((each) => each.pairs.every(canBePair) && (isCertain(each) || isPossible(each)));

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../core/protocol.ts';
 import { ascending, formatNodes, type Processes, processNamer } from '../processes.ts';
 import { attempt } from '../refusal.ts';
 import { type Form, InputError, maxNodes, mismatch, type Read, textOr } from './form.ts';
-import { type Entry, findPairs, insideBrackets, isArrow, splitEntries, splitList, unwrap } from './list.ts';
+import { findPairs, insideBrackets, isArrow, type LabelledItem, splitEntries, splitList, unwrap } from './list.ts';
 import { checkProcesses, idRange, parseAlgorithm, parseIds, readProcesses, requireKnown } from './processes.ts';
 import { parseInteger, readValues } from './values.ts';
 
@@ -27,7 +27,7 @@ const minSize = 5;
 const maxTimestamp = 999_999_999;
 
 /** A pair is (timestamp, id), as in the papers, unless its first part can only be an id. */
-function splitRequest(form: Form, { label, text }: Entry): readonly [id: string, timestamp: string] {
+function splitRequest(form: Form, { label, text }: LabelledItem): readonly [id: string, timestamp: string] {
   if (label !== undefined) return [label, text];
   const [first, second, ...others] = splitList(insideBrackets(text) ?? '').map((item) => item.text);
   if (first === undefined || second === undefined || others.length > 0) throw mismatch('requests', text, 'timestamps');

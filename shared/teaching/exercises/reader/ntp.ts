@@ -3,7 +3,7 @@ import type { Input } from '../fields.ts';
 import type { Notation } from '../units.ts';
 import { maxExchanges } from './cristian.ts';
 import { type Form, InputError, mismatch, type Read, requireCount, textOr } from './form.ts';
-import { type Entry, splitList, splitRows } from './list.ts';
+import { type LabelledItem, splitList, splitRows } from './list.ts';
 import { askAboutNoon, differenceOf, notationOf, parseTime } from './times.ts';
 import { ntpEpochSeconds } from './timestamp.ts';
 import { askAboutDecimals, isNumber, joinValues, type Rewrite, readValues, withoutSpaces } from './values.ts';
@@ -30,7 +30,7 @@ const toTimes = ([t1 = 0n, t2 = 0n, t3 = 0n, t4 = 0n]: readonly bigint[]): Times
 
 type Rows = NtpQuestion['texts'];
 type Parsed = Pick<NtpQuestion, 'exchanges' | 'decimals' | 'notation'>;
-type Row = readonly Entry[];
+type Row = readonly LabelledItem[];
 
 /** Orders the times of an exchange by their labels, if they have any. RFC 5905 counts from T1, and some courses from T0. */
 function orderTimes(form: Form, row: string, entries: Row): Row {

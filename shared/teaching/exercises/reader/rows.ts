@@ -1,14 +1,14 @@
 /** Matches the columns of a table by the labels of their values, as in `A=20ms, B=40ms` and `B=10:00:05, A=10:00:00`. */
 import type { Flag } from '../fields.ts';
 import { type Form, InputError } from './form.ts';
-import type { Entry } from './list.ts';
+import type { LabelledItem } from './list.ts';
 import type { Values } from './values.ts';
 
 type Columns = ReadonlyMap<Flag, Values>;
 
 interface NamedColumn {
   readonly flag: Flag;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LabelledItem[];
   /** For each value, the name of its row. It is empty if the value has none. */
   readonly keys: readonly string[];
 }
@@ -17,7 +17,7 @@ interface NamedColumn {
 export const isTimeLabel = (label: string): boolean => /^t\d$/i.test(label);
 
 /** The words that all labels share say what the values are: the rows of `RTT1, RTT2` and `Ts 1, Ts 2` are 1 and 2. */
-function keysOf(entries: readonly Entry[]): readonly string[] {
+function keysOf(entries: readonly LabelledItem[]): readonly string[] {
   const words = entries.map(({ label = '' }): readonly string[] => label.toUpperCase().match(/\p{L}+|\d+/gu) ?? []);
   // A single value may be labelled in any words, so only a letter counts as a name.
   if (words.length === 1) return words.map((own) => (/^[A-SU-Z]\d*$/.test(own.join('')) ? own.join('') : ''));

@@ -4,7 +4,7 @@ import { isTimeUnit } from '../../../core/time.ts';
 import type { Flag, Input } from '../fields.ts';
 import type { Expected } from '../sentences/expected.ts';
 import { type Form, InputError, mismatch, requireDistinct } from './form.ts';
-import { type Entry, findLinesOfTwo, findPairs, groupItems, isArrow, splitEntries, unwrap } from './list.ts';
+import { findLinesOfTwo, findPairs, groupItems, isArrow, type LabelledItem, splitEntries, unwrap } from './list.ts';
 import { respell } from './spellings.ts';
 import { flattenTable } from './tables.ts';
 import { isTimestamp } from './timestamp.ts';
@@ -23,8 +23,11 @@ const oneNumber = [
  * Finds neighbours that may be one number, such as `20,5` or `2,100`. They are also likely to be one if the list
  * separates its other items in another way.
  */
-function findSplitNumber(items: readonly Entry[], isWhole: boolean): { found: string; isLikely: boolean } | undefined {
-  const touches = ({ text, joiner, label }: Entry, before: Entry): boolean =>
+function findSplitNumber(
+  items: readonly LabelledItem[],
+  isWhole: boolean,
+): { found: string; isLikely: boolean } | undefined {
+  const touches = ({ text, joiner, label }: LabelledItem, before: LabelledItem): boolean =>
     label === undefined && /^\d[, ]\d$/.test(before.text.slice(-1) + joiner + text.slice(0, 1));
   const isListed = items.some(({ joiner, label }) => !['', ','].includes(joiner) || label !== undefined);
   for (const run of groupItems(items, touches).filter(({ length }) => length > 1)) {
@@ -42,14 +45,14 @@ export const splitNumberError = (flag: Flag, found: string): InputError =>
   new InputError(flag, { kind: 'comma', found });
 
 export interface Values {
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LabelledItem[];
   readonly texts: readonly string[];
   /** Two values that may also be one number, such as `40,1`. Only the other fields can tell. */
   readonly doubt: string | undefined;
 }
 
 /** A sentence names the unit only once, as in "22, 25 and 20 ms". */
-function findSharedUnit(entries: readonly Entry[]): string | undefined {
+function findSharedUnit(entries: readonly LabelledItem[]): string | undefined {
   const [, unit = ''] = /^[+-]?[\d.]+ ?(\p{L}+)$/u.exec(entries.at(-1)?.text ?? '') ?? [];
   const others = entries.slice(0, -1).map(({ text }) => text);
   return isTimeUnit(unit) && others.every(isNumber) && others.some(Number) ? unit : undefined;
@@ -59,7 +62,7 @@ function findSharedUnit(entries: readonly Entry[]): string | undefined {
  * Lines of two numbers may be a list that runs over several lines, or a table whose labels start anywhere. They are
  * refused if the first numbers count the lines, or if an arrow leads from each to the second.
  */
-function checkLinesOfTwo(flag: Flag, items: readonly Entry[]): void {
+function checkLinesOfTwo(flag: Flag, items: readonly LabelledItem[]): void {
   const entries = findLinesOfTwo(items);
   if (entries === undefined) return;
   const hasArrows = entries.every(({ joiner }) => isArrow(joiner));
@@ -112,7 +115,7 @@ export function joinValues({ texts, doubt }: Pick<Values, 'texts' | 'doubt'>): s
   return short.join(doubt === undefined && findSplitNumber(splitEntries(short.join()), false) ? ', ' : ',');
 }
 
-export const joinEntries = (entries: readonly Pick<Entry, 'label' | 'text'>[]): string =>
+export const joinEntries = (entries: readonly Pick<LabelledItem, 'label' | 'text'>[]): string =>
   entries.map(({ label, text }) => (label === undefined ? text : `${label}=${text}`)).join(', ');
 
 /** Gives each value of a question another text, and returns the fields that have changed. */
@@ -154,7 +157,7 @@ export const toName = (text: string): string => (isNumber(text) ? `P${text}` : t
  * A name may have several words, so `Mobile behind 3s` would be a name without an offset, and `Mobile behind=3s` a
  * clock that is ahead.
  */
-export function refuseOffsetInName(flag: Flag, { label, text }: Entry): void {
+export function refuseOffsetInName(flag: Flag, { label, text }: LabelledItem): void {
   const units = [...text.matchAll(/ [+-]?\d[\d.]* ?(\p{L}+)/gu)].map(([, unit = '']) => unit);
   const hasOffset =
     label === undefined
@@ -165,7 +168,7 @@ export function refuseOffsetInName(flag: Flag, { label, text }: Entry): void {
 }
 
 /** In `PC slow=95`, "slow" may belong to the name, or make 95 an offset. */
-export const isCalledSlow = ({ label = '' }: Entry): boolean => / slow$/i.test(label);
+export const isCalledSlow = ({ label = '' }: LabelledItem): boolean => / slow$/i.test(label);
 
 /** In capital letters, as on the lab sheet. Every name that this function returns is also valid for a real node. */
 export function parseNames(flag: Flag, texts: readonly string[]): readonly string[] {

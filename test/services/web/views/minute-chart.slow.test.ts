@@ -11,7 +11,7 @@ import { homeScenario } from '../../../../services/web/data/simulation/experimen
 import { clockStateOf } from '../../../../services/web/text/states.ts';
 import { findDecision, listDecisions } from '../../../../services/web/views/clocks/corrections.ts';
 import { textWidth } from '../../../../shared/diagrams/labels.ts';
-import { castOf } from '../../../../shared/monitor/steps/cast.ts';
+import { labelNodes } from '../../../../shared/monitor/steps/node-labels.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { storeAfter, storeAfterFile } from '../../../helpers/browser/simulated-store.ts';
 
@@ -45,7 +45,7 @@ function run(spanS, timeline = [], { aheadS = 0, drifts = 'large' } = {}) {
       range,
       rangeMs: (range.highUs - range.lowUs) / 1_000,
       spreadMs: measureSpread(minute, state.clockLimits) / 1_000,
-      layout: layOutChart(minute, state.clockLimits, store.journal.changes, castOf(state.nodes), size),
+      layout: layOutChart(minute, state.clockLimits, store.journal.changes, labelNodes(state.nodes), size),
       title: plain(describeSpread(state, judgeClocks(state), minute, true)),
       sentence: plain(describeBound(state, true)),
     };

@@ -4,8 +4,8 @@ import { listStops } from '../../../../services/web/data/analysis/stops.ts';
 import { findMainCorrection } from '../../../../services/web/views/clocks/corrections.ts';
 import { describeLastRejoin } from '../../../../shared/monitor/sentences/changes.ts';
 import { toWebSentence } from '../../../../shared/monitor/sentences/events.ts';
-import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { explainCorrection } from '../../../../shared/monitor/steps/clocks/explain.ts';
+import { labelNodes } from '../../../../shared/monitor/steps/node-labels.ts';
 import { storeWithRealDrifts } from '../../../helpers/browser/simulated-store.ts';
 
 describe.each(['bully', 'ring'])('a restart under %s', (election) => {
@@ -51,6 +51,6 @@ it('says that a restarted time server took the time of the other members', () =>
   });
   expect(findMainCorrection(store, 'cristian', 34e6).correction.kind).toBe('exchange');
   expect(
-    explainCorrection(findMainCorrection(other, 'cristian', 20e6).correction, castOf(state.nodes)).outcome,
+    explainCorrection(findMainCorrection(other, 'cristian', 20e6).correction, labelNodes(state.nodes)).outcome,
   ).toMatch(/^master moved its clock by \+(19|20)\d.*to match the other members$/);
 });

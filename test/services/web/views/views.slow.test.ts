@@ -12,8 +12,8 @@ import {
   isZeroRound,
 } from '../../../../services/web/views/clocks/corrections.ts';
 import { roundsIn } from '../../../../shared/monitor/facts/rounds.ts';
-import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { explainCorrection } from '../../../../shared/monitor/steps/clocks/explain.ts';
+import { labelNodes } from '../../../../shared/monitor/steps/node-labels.ts';
 import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeAgreement } from '../../../../shared/runtime/sentences/clock-agreement.ts';
 import { storeWithRealDrifts } from '../../../helpers/browser/simulated-store.ts';
@@ -26,7 +26,7 @@ describe('the Clocks view', () => {
   function explainAt({ store }, algorithm, atS, options = {}) {
     const { state } = store.snapshots.at(atS * 1e6);
     const decision = findDecision(store, state, algorithm, atS * 1e6, options);
-    const explanation = explainCorrection(correctionAt(store, decision, atS * 1e6), castOf(state.nodes));
+    const explanation = explainCorrection(correctionAt(store, decision, atS * 1e6), labelNodes(state.nodes));
     return { ...explanation, working: explanation.working.map(plain) };
   }
   const evaluate = (text) => Function(`return ${text.replaceAll('−', '-').replace(' ms', '')}`)();
@@ -63,7 +63,7 @@ describe('the Clocks view', () => {
     const step = store.events.between(correction.event.trueUs, correction.event.trueUs);
     const explain = (counted) => {
       const [round] = roundsIn(step.map((event) => ({ ...event, average: 5_000, counted })));
-      return explainCorrection({ ...correction, ...round }, castOf(state.nodes));
+      return explainCorrection({ ...correction, ...round }, labelNodes(state.nodes));
     };
     const leftOutOf = ({ picture }) =>
       picture.rows.filter(({ text }) => text.includes('left out')).map(({ label }) => label);
@@ -91,7 +91,7 @@ describe('the Clocks view', () => {
   it.each([9, 9.5, 10, 10.5])('gives a client that jumped ahead at %s s a negative adjustment', (atS) => {
     const { store, state } = runUntil(14, [`${atS}s step kmc 500ms`], { clock: 'cristian' });
     const { correction } = findMainCorrection(store, 'cristian', 14e6);
-    const { outcome, working } = explainCorrection(correction, castOf(state.nodes));
+    const { outcome, working } = explainCorrection(correction, labelNodes(state.nodes));
     expect(plain(outcome)).toMatch(/^kmc appeared to be (49\d|50\d).* ahead of master/);
     expect(plain(outcome)).toContain(plain(working[2]).split(' = −').at(-1));
     for (const line of working.slice(2)) expect(line).toMatch(/adjust.* −(49\d|50\d)/);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { JournalWriter } from '../../../../shared/monitor/journal/writer.ts';
 import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
-import { partitionTeller } from '../../../../shared/monitor/steps/partition.ts';
+import { partitionExplainer } from '../../../../shared/monitor/steps/partition.ts';
 import { mutexConfigOf, nodeConfig } from '../../../../shared/runtime/tuning.ts';
 
 const setup = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'central' };
@@ -93,7 +93,7 @@ it('keeps two partitions apart that follow each other at once', () => {
 it('says that a partition remains when another one ends', () => {
   const second = [shape(7, 2, 'partition', [3], { lasts: 2e6 })];
   const last = journalOf([...start, ...split(5), ...second]).episodes.findLast(({ kind }) => kind === 'partition');
-  expect(partitionTeller.headline(last, { nameOf: (id) => 'abc'[id - 1] })).toBe(
+  expect(partitionExplainer.headline(last, { nameOf: (id) => 'abc'[id - 1] })).toBe(
     'Another partition remained: a was cut off from b and c',
   );
 });

@@ -77,8 +77,8 @@ it('has all who were told to request the lock, although the first holder is kill
 
 it('gives the episodes of one command the same cause in the report', () => {
   const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
-  const { journal, cast, setup } = journalRun(names.map((name) => `8s kill ${name}`));
-  const crashes = episodesOf(captureRun(journal, { nodes: cast.nodes, setup }), 'crash');
+  const { journal, nodeLabels, setup } = journalRun(names.map((name) => `8s kill ${name}`));
+  const crashes = episodesOf(captureRun(journal, { nodes: nodeLabels.nodes, setup }), 'crash');
   expect(crashes.map(({ node, cause }) => [node, cause.nodes.length])).toEqual([
     [4, 5],
     [5, 5],

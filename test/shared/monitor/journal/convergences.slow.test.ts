@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { chartOfRun, samplesOfRun } from '../../../../shared/monitor/steps/clocks/charts.ts';
 import { drawChart } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
-import { convergenceTeller } from '../../../../shared/monitor/steps/clocks/teller.ts';
-import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
+import { convergenceExplainer } from '../../../../shared/monitor/steps/clocks/explainer.ts';
+import { labelNodes } from '../../../../shared/monitor/steps/node-labels.ts';
+import { explainerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { asymmetry } from '../../../../shared/scenarios/catalog/clock/estimation.ts';
 import { plain } from '../../../helpers/sim/stories.ts';
 import { clusterOf, journalRun } from '../../../helpers/swarm/journal-run.ts';
@@ -15,9 +15,9 @@ const runWithoutLock = (edits, spanS) => journalRun(edits, { instead: { mutex: n
 /** The headlines of the clocks and the switches, in the default cluster. */
 function tell(edits, spanS, clock = 'berkeley') {
   const scenario = { ...clusterOf(), span: spanS * 1e6 };
-  const { journal, cast } = journalRun(edits, { scenario, instead: { clock, mutex: null }, spanS });
+  const { journal, nodeLabels } = journalRun(edits, { scenario, instead: { clock, mutex: null }, spanS });
   const told = journal.episodes.filter(({ kind }) => kind === 'convergence' || kind === 'switch');
-  return told.map((episode) => plain(tellerOf(episode).headline(episode, cast)));
+  return told.map((episode) => plain(explainerOf(episode).headline(episode, nodeLabels)));
 }
 
 it.each([
@@ -62,8 +62,8 @@ it('does not blame a partition for a frozen clock', () => {
 });
 
 it('says how far clocks moved that started together', () => {
-  const { journal, cast } = journalRun([], { scenario: asymmetry });
-  expect(plain(convergenceTeller.headline(convergencesOf(journal)[0], cast))).toMatch(
+  const { journal, nodeLabels } = journalRun([], { scenario: asymmetry });
+  expect(plain(convergenceExplainer.headline(convergencesOf(journal)[0], nodeLabels))).toMatch(
     /^The clocks started 0 ms apart and moved up to \d+ ms apart; they were within 10 ms after/,
   );
 });
@@ -79,15 +79,15 @@ it('tells that the clocks part while the synchronisation is stopped, and meet af
 });
 
 it('says that an ADJUST was lost, and which round moved the clock after the fault', () => {
-  const { journal, cast } = runWithoutLock(
+  const { journal, nodeLabels } = runWithoutLock(
     ['5s lose master:kmc 1 4s --message berkeley.adjust', '6s step kmc 500ms'],
     12,
   );
   const [, jump, repair] = convergencesOf(journal);
-  const [lost, moved] = [jump, repair].map((one) => convergenceTeller.figures(one, cast, 760)[1]);
+  const [lost, moved] = [jump, repair].map((one) => convergenceExplainer.figures(one, nodeLabels, 760)[1]);
   expect(lost.text).toMatch(/kmc did not get the adjustment/);
   expect(moved.text).toMatch(/master adjusted kmc/);
-  const texts = convergenceTeller.story(jump, cast, 760).steps.map(({ text }) => text);
+  const texts = convergenceExplainer.story(jump, nodeLabels, 760).steps.map(({ text }) => text);
   expect(texts.join(' ')).toMatch(/The message to kmc is lost.*kmc does not move/);
   expect(texts.join(' ')).not.toContain('not adjusted yet');
 });
@@ -104,7 +104,7 @@ it.each([
   cluster.boxes.get(1).hiddenUntil = hiddenS * 1e6;
   const [start, ...others] = convergencesOf(cluster.run(42).monitor.journal);
   expect([start.origin, others]).toEqual(['start', []]);
-  const [chart, ...figures] = convergenceTeller.figures(start, castOf(cluster.nodes), 760);
+  const [chart, ...figures] = convergenceExplainer.figures(start, labelNodes(cluster.nodes), 760);
   expect(plain(chart.text)).toMatch(
     /^The clocks started 98\d ms apart; they were within \d+ ms after 1 round \([01]\b/,
   );
@@ -130,19 +130,19 @@ it('does not call it the start if the nodes have forgotten theirs, although one 
 });
 
 it('has an episode for clocks that come together after a heal', () => {
-  const { journal, cast } = runWithoutLock(
+  const { journal, nodeLabels } = runWithoutLock(
     ['6s partition kmc/mit,tapmi,sols,master', '7s step kmc 100ms', '10s heal'],
     18,
   );
   const repair = convergencesOf(journal).at(-1);
-  expect(plain(convergenceTeller.headline(repair, cast))).toMatch(
+  expect(plain(convergenceExplainer.headline(repair, nodeLabels))).toMatch(
     /(99|10\d) ms apart when the network was healed; they were within/,
   );
   expect(repair.corrections.map(({ kind }) => kind)).toContain('round');
 });
 
 it('keeps the start after a restart, and draws the whole run with a gap and its changes', () => {
-  const { journal, cast } = runWithoutLock(['8s kill mit', '11s restart mit'], 16);
+  const { journal, nodeLabels } = runWithoutLock(['8s kill mit', '11s restart mit'], 16);
   expect(convergencesOf(journal).map(({ origin }) => origin)).toEqual(['start', 'restart']);
   const samples = samplesOfRun(journal);
   const mitBetween = (fromS, toS) =>
@@ -150,7 +150,7 @@ it('keeps the start after a restart, and draws the whole run with a gap and its 
   expect(new Set(mitBetween(8, 11))).toEqual(new Set([null]));
   expect(mitBetween(11, 12).find((us) => us !== null)).toBeLessThan(-490_000);
 
-  const svg = drawChart(chartOfRun(journal, cast), { width: 760, height: 300 });
+  const svg = drawChart(chartOfRun(journal, nodeLabels), { width: 760, height: 300 });
   const texts = [...svg.matchAll(/>([^<]+)<\/text>/g)].map(([, text]) => plain(text));
   expect(texts).toEqual(
     expect.arrayContaining(['offset from true time', '10 s', 'mit was −500 ms', 'mit crashed', 'mit restarted']),

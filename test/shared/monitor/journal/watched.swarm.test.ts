@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { progressLogger } from '../../../../services/console/progress-log.ts';
 import { parseTerm } from '../../../../shared/core/protocol.ts';
 import { stream } from '../../../../shared/core/random.ts';
-import { castOf } from '../../../../shared/monitor/steps/cast.ts';
-import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
+import { labelNodes } from '../../../../shared/monitor/steps/node-labels.ts';
+import { explainerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { clusterOf } from '../../../helpers/swarm/journal-run.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 import { WatchedCluster } from '../../../helpers/swarm/watched-cluster.ts';
@@ -25,10 +25,10 @@ function watch(seed, size, consoleS, lines, algorithm = 'bully') {
   for (const [seconds, method, ...args] of lines) cluster.after(seconds, () => cluster[method](...args));
   cluster.run(Math.max(...lines.map(([seconds]) => seconds)) + 9);
   const { episodes, changes } = cluster.monitor.journal;
-  const cast = castOf(nodes);
+  const nodeLabels = labelNodes(nodes);
   const elections = episodes.filter(({ kind }) => kind === 'election');
-  const captionOf = (election) => tellerOf(election).figures(election, cast, 700)[0].facts.text;
-  return { cluster, logged, changes, elections, captionOf, cast };
+  const captionOf = (election) => explainerOf(election).figures(election, nodeLabels, 700)[0].facts.text;
+  return { cluster, logged, changes, elections, captionOf, nodeLabels };
 }
 
 function drawLines(seed, size) {
@@ -72,7 +72,7 @@ it('has each election of the log once, with its numbers, and no change that did 
       const size = seed % 2 === 0 ? 10 : 5;
       const lines = drawLines(seed, size);
       const context = JSON.stringify(lines);
-      const { logged, changes, elections, captionOf, cast } = watch(
+      const { logged, changes, elections, captionOf, nodeLabels } = watch(
         seed,
         size,
         [0, 2, 4][seed % 3],
@@ -85,7 +85,7 @@ it('has each election of the log once, with its numbers, and no change that did 
         expect(same, `${beganUs}: ${context}`).toHaveLength(1);
         const result = captionOf(same[0]).find(({ kind }) => kind === 'election-result');
         expect(result, context).toMatchObject({ durationUs, sent, delivered });
-        expect(result.winners.map(cast.nameOf).at(-1) ?? null, context).toBe(leader);
+        expect(result.winners.map(nodeLabels.nameOf).at(-1) ?? null, context).toBe(leader);
         expect(result.terms.at(-1), context).toBe(parseTerm(term ?? '')?.number);
       }
       const done = (method) => lines.filter((line) => line[1] === method);

@@ -1,7 +1,7 @@
 /** Every arrow and every fact of the elections, partitions, switches and changes agrees with the history. */
 import { expect, it } from 'vitest';
 import { layOutInGroups } from '../../../../shared/diagrams/in-groups.ts';
-import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
+import { explainerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { expectTrueChanges, expectTruePartition } from '../../../helpers/swarm/change-facts.ts';
 import { clusterOf, journalRun, randomJournalRun } from '../../../helpers/swarm/journal-run.ts';
 import { expectTrueTelling, isLeaderEpisode } from '../../../helpers/swarm/leader-oracle.ts';
@@ -86,7 +86,7 @@ it('tells an OK that misses its timeout as too late, and draws its arrival after
   const run = journalRun(['4s delay master:sols constant:450ms 2s', '4500ms elect sols'], { scenario, spanS: 7 });
   const election = run.journal.episodes.find(({ kind, fromUs }) => kind === 'election' && fromUs === 4.5e6);
   expect(stepsOf(4, expectTrueTelling(run, election))).toContain('gets-late-reply');
-  const [{ picture }] = tellerOf(election).figures(election, run.cast, 800);
+  const [{ picture }] = explainerOf(election).figures(election, run.nodeLabels, 800);
   const { arrows, marks } = layOutInGroups(picture.diagram, picture.groups, 800, 13);
   const ok = arrows.find(({ from, to }) => from === 5 && to === 4);
   const wait = marks.find(({ kind }) => kind === 'wait');

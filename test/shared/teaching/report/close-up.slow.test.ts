@@ -8,8 +8,8 @@ import { clusterOf, journalRun } from '../../../helpers/swarm/journal-run.ts';
 
 function report(edits, spanS, { clock = 'berkeley', drifts = 'large' } = {}) {
   const scenario = { ...clusterOf(5, drifts), span: spanS * 1e6 };
-  const { journal, cast, history } = journalRun(edits, { scenario, instead: { clock, mutex: null }, spanS });
-  return { ...captureRun(journal, { nodes: cast.nodes, setup: null }), history };
+  const { journal, nodeLabels, history } = journalRun(edits, { scenario, instead: { clock, mutex: null }, spanS });
+  return { ...captureRun(journal, { nodes: nodeLabels.nodes, setup: null }), history };
 }
 const ticksOf = (svg) => [...svg.matchAll(/>([+−][^<]+)<\/text>/g)].map(([, text]) => plain(text));
 

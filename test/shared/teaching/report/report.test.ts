@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Journal } from '../../../../shared/monitor/facts/journal.ts';
-import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
+import { explainerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { writeRecord } from '../../../../shared/teaching/exercises/record.ts';
 import { drawEpisode } from '../../../../shared/teaching/report/figures.ts';
 import { writeOffsets } from '../../../../shared/teaching/report/offsets.ts';
@@ -10,10 +10,10 @@ import { captureRun } from '../../../../shared/teaching/report/run.ts';
 import { journalRun } from '../../../helpers/swarm/journal-run.ts';
 
 const edits = ['6s kill master', '9s restart master', '12s partition kmc,mit/tapmi,sols,master', '15s heal'];
-const { journal, cast, history, messages } = journalRun(edits, { drifts: 'real' });
+const { journal, nodeLabels, history, messages } = journalRun(edits, { drifts: 'real' });
 const wallUs = Date.UTC(2027, 0, 5, 23, 59, 50) * 1e3;
 const capture = (more = {}, from = journal, untilUs = undefined) =>
-  captureRun(from, { nodes: cast.nodes, runtime: 'docker', wall: { wallUs }, setup: null, ...more }, untilUs);
+  captureRun(from, { nodes: nodeLabels.nodes, runtime: 'docker', wall: { wallUs }, setup: null, ...more }, untilUs);
 const write = (run = capture(), choices = undefined) => writeRecord([writeRunReport(run, choices)]);
 const decode = (html) => html.replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(code));
 const textsOf = (html, name) =>
@@ -23,7 +23,7 @@ it('has every election of the history, with its winner and its number of deliver
   const headings = textsOf(write(), 'h2').filter((text) => text.includes('Election (Bully)'));
   const winsOf = (events) => events.filter(({ kind, node, leader }) => kind === 'election.elected' && leader === node);
   expect(headings.map((text) => /(\w+) won/.exec(text)[1])).toEqual(
-    winsOf(history).map(({ node }) => cast.nameOf(node)),
+    winsOf(history).map(({ node }) => nodeLabels.nameOf(node)),
   );
   const countBetween = (fromS, toS) =>
     messages.filter(
@@ -54,7 +54,7 @@ it('keeps the time of day of a change from before the computer slept', () => {
 
 it('keeps names and notes as text, in ASCII, and loads nothing', () => {
   const markup = '<img src=x onerror="f()">';
-  const nodes = cast.nodes.map((node) => ({ ...node, name: `${node.name}${markup}` }));
+  const nodes = nodeLabels.nodes.map((node) => ({ ...node, name: `${node.name}${markup}` }));
   const note = `</style><script>f()</script> मेरा 😀\n&amp;`;
   const html = write(capture({ nodes }), { isLeftOut: () => false, noteOf: () => note });
   expect(html).not.toMatch(/<(img|script|link|a)\b|href|url\(|\P{ASCII}/u);
@@ -84,7 +84,7 @@ it('writes a column of milliseconds for each clock, with empty cells while a nod
     .trimEnd()
     .split('\n')
     .map((line) => line.split(','));
-  const clocks = cast.nodes.filter(({ role }) => role !== 'ledger');
+  const clocks = nodeLabels.nodes.filter(({ role }) => role !== 'ledger');
   expect(headings.slice(1, -1)).toEqual(clocks.map(({ name }) => `${name}: offset from true time (ms)`));
   const firstErrorOf = ({ id }) => history.find(({ kind, node }) => kind === 'clock.line' && node === id).errorUs / 1e3;
   expect(rows[0]).toEqual(['0', ...clocks.map((clock) => `${firstErrorOf(clock)}`), '23:59:50']);
@@ -95,7 +95,7 @@ it('writes a column of milliseconds for each clock, with empty cells while a nod
 
 it('draws no picture so wide that its text would be tiny on A4', () => {
   const ring = journalRun(edits.slice(0, 2), { instead: { election: 'ring' }, size: 10, spanS: 12 });
-  const run = capture({ nodes: ring.cast.nodes }, ring.journal);
+  const run = capture({ nodes: ring.nodeLabels.nodes }, ring.journal);
   const figures = run.episodes.flatMap((episode) => drawEpisode(episode, run));
   expect(Math.max(...figures.map(({ svg }) => Number(/viewBox="\S+ \S+ (\d+)/.exec(svg)[1])))).toBeLessThan(910);
 });
@@ -116,7 +116,7 @@ it('breaks a wide diagram between its arrows, and goes on with its bars', () => 
 
 it('draws every message of an election that is wider than the paper', () => {
   const election = journal.lastAt('election', 8e6);
-  const [{ picture, note }] = tellerOf(election).figures(election, cast, 200);
+  const [{ picture, note }] = explainerOf(election).figures(election, nodeLabels, 200);
   expect([picture.diagram.arrows.length, note]).toEqual([election.messageCount, '']);
 });
 

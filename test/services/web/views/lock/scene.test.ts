@@ -4,7 +4,7 @@ import { presentScene } from '../../../../../services/web/views/lock/scene.ts';
 import { sourceOf } from '../../../../../services/web/views/lock/source.ts';
 import { messageRowOutcomes } from '../../../../../shared/monitor/facts/message-outcomes.ts';
 import { entriesBetween, never } from '../../../../../shared/monitor/journal/lock-record.ts';
-import { entryTeller, knowsMessagesOf } from '../../../../../shared/monitor/steps/lock/entry.ts';
+import { entryExplainer, knowsMessagesOf } from '../../../../../shared/monitor/steps/lock/entry.ts';
 import { event, hello } from '../../../../helpers/unit/frames.ts';
 
 let store;
@@ -16,7 +16,7 @@ beforeEach(() => {
 const add = (ms, node, kind, timestamp) => store.lanes.addEvent(event(ms, kind, { node, timestamp, token: null }));
 const entriesAt = (ms) => entriesBetween({ members: [1, 2, 3], bars: store.lanes }, [0, ms * 1_000]);
 const describeEntry = (subject, messages, algorithm) =>
-  entryTeller.headline(
+  entryExplainer.headline(
     { subject, entries: [subject], messages, algorithm, isCounted: !!messages },
     { nameOf: () => 'kmc' },
   );

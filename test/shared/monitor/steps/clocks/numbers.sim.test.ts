@@ -22,12 +22,15 @@ it.each([
   ],
 ])('%s with %j after %j', (clock, tuning, edits, subjects) => {
   const run = clockRun(edits, { clock, tuning, spanS: 14 });
-  const text = JSON.stringify(recalculateRun(run).map((one) => explainCorrection(one, run.cast).story));
+  const text = JSON.stringify(recalculateRun(run).map((one) => explainCorrection(one, run.nodeLabels).story));
   expect(subjects.filter((subject) => !text.includes(subject))).toEqual([]);
 });
 
 const storiesOf = (run) =>
-  recalculateRun(run).map((one) => ({ ...one, text: plain(JSON.stringify(explainCorrection(one, run.cast).story)) }));
+  recalculateRun(run).map((one) => ({
+    ...one,
+    text: plain(JSON.stringify(explainCorrection(one, run.nodeLabels).story)),
+  }));
 
 it.each([1, 2])('gives every round of the default cluster by the formulas of the textbook, with seed %i', (seed) => {
   const edits = ['7s delay kmc:master exponential:40ms', '12s delay mit:master constant:300ms', '22s step sols 400ms'];
@@ -65,6 +68,6 @@ it('fails for a result that the formula does not give, and for a number without 
   const exchange = recalculateRun(run).findLast(({ kind }) => kind === 'exchange');
   const withEvent = (fields) => ({ ...exchange, event: { ...exchange.event, ...fields } });
   expect(() => recalculateCorrection(run, withEvent({ by: exchange.event.by + 10 }))).toThrow();
-  const renamed = { ...run, cast: { ...run.cast, nameOf: () => 'node 7' } };
+  const renamed = { ...run, nodeLabels: { ...run.nodeLabels, nameOf: () => 'node 7' } };
   expect(() => recalculateCorrection(renamed, exchange)).toThrow('has no source');
 });

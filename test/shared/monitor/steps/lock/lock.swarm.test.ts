@@ -4,8 +4,8 @@ import { entriesUpTo, sourceOf } from '../../../../../services/web/views/lock/so
 import { lockNames } from '../../../../../shared/algorithms/locks/index.ts';
 import { namesWidthOf } from '../../../../../shared/diagrams/draw.ts';
 import { layOutInGroups } from '../../../../../shared/diagrams/in-groups.ts';
-import { cutEntry, entryTeller } from '../../../../../shared/monitor/steps/lock/entry.ts';
-import { lockTellers } from '../../../../../shared/monitor/steps/lock/tellers.ts';
+import { cutEntry, entryExplainer } from '../../../../../shared/monitor/steps/lock/entry.ts';
+import { lockExplainers } from '../../../../../shared/monitor/steps/lock/explainers.ts';
 import { storeAfter } from '../../../../helpers/browser/simulated-store.ts';
 import { clusterOf, journalRun, randomJournalRun } from '../../../../helpers/swarm/journal-run.ts';
 import { createLockOracle, expectTrueLockEpisodes } from '../../../../helpers/swarm/lock-oracle.ts';
@@ -29,7 +29,7 @@ function checkEntries(run, options) {
   const entries = entriesUpTo(store, nowUs - 500_000);
   for (const subject of entries.filter((_, i) => i % 3 === options.seed % 3)) {
     const entry = cutEntry(sourceOf(store), options.instead.mutex, subject, entries, nowUs - 500_000);
-    check(entryTeller, entry, nowUs, width);
+    check(entryExplainer, entry, nowUs, width);
   }
 }
 
@@ -46,8 +46,8 @@ function checkSeed(seed) {
     .filter(({ kind }) => kind === 'mutex.entered')
     .slice(0, 4)
     .at(-1);
-  const members = random.cast.nodes.filter(({ role }) => role === 'member');
-  const holder = random.cast.nameOf(node);
+  const members = random.nodeLabels.nodes.filter(({ role }) => role === 'member');
+  const holder = random.nodeLabels.nameOf(node);
   const atMs = Math.ceil(trueUs / 1_000);
   const faults = [[], [`kill ${holder}`], [`kill ${holder}`, `restart ${holder}`], [`pause ${holder} 3s`]][
     Math.floor(seed / 2) % 4
@@ -72,6 +72,6 @@ it('gives the token to nobody while a lost pass has not been repeated', () => {
   const asks = ['sols', 'mit', 'tapmi', 'kmc', 'master'].map((name) => `7119ms enter ${name}`);
   const instead = { election: 'hirschberg-sinclair', clock: 'cristian', mutex: 'token-ring' };
   const run = journalRun(['4149ms wipe master 0.3s', '4969ms lose mit 0.3 6s', ...asks], { seed: 31, instead, spanS });
-  const [first] = lockTellers.crowd.story(run.journal.lastAt('crowd'), run.cast, width).steps;
+  const [first] = lockExplainers.crowd.story(run.journal.lastAt('crowd'), run.nodeLabels, width).steps;
   expect(first.facts.text.map(({ kind }) => kind)).toEqual(['lock-at-first']);
 });

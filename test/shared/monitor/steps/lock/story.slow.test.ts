@@ -1,8 +1,8 @@
 /** The stories of the lock are the textbook's. `lock.swarm.test.ts` checks each of their sentences against the history. */
 import { expect, it } from 'vitest';
 import { entriesUpTo } from '../../../../../services/web/views/lock/source.ts';
-import { castOf } from '../../../../../shared/monitor/steps/cast.ts';
-import { tellerOf } from '../../../../../shared/monitor/steps/tell.ts';
+import { labelNodes } from '../../../../../shared/monitor/steps/node-labels.ts';
+import { explainerOf } from '../../../../../shared/monitor/steps/tell.ts';
 import { tellEntry } from '../../../../helpers/browser/lock-entries.ts';
 import { storeAfter } from '../../../../helpers/browser/simulated-store.ts';
 import { expectTrueArithmetic, messagesIn, plain } from '../../../../helpers/sim/stories.ts';
@@ -17,7 +17,7 @@ const run = (mutex, edits, seed, untilS) =>
 function tell(
   { store, cluster },
   episode,
-  story = tellerOf(episode).story(episode, castOf(store.hello.value.cluster)),
+  story = explainerOf(episode).story(episode, labelNodes(store.hello.value.cluster)),
 ) {
   const [fromUs, toUs] = episode.span;
   const history = cluster.history.filter(({ trueUs }) => trueUs >= fromUs && trueUs <= toUs);
@@ -29,7 +29,7 @@ function tell(
   return { episode, story, sent, history, entered, texts: story.steps.map(({ text }) => plain(text)) };
 }
 
-function tellCrowd(mutex, seed) {
+function tellContention(mutex, seed) {
   const result = run(mutex, allAsk, seed, 7);
   return tell(result, result.store.journal.lastAt('crowd'));
 }
@@ -68,7 +68,7 @@ const commonPartOf = ({ steps }) => Number(/Lamport clock minus (\d+)/.exec(step
 it.each(['central-lease', 'token-ring', 'ricart-agrawala', 'maekawa'])(
   '%s: all ask at once, and the steps have the recorded messages and entries',
   (mutex) => {
-    const told = tellCrowd(mutex, 1);
+    const told = tellContention(mutex, 1);
     expectRecorded(told);
     expect(told.entered).toHaveLength(5);
     // Messages of one kind need no sum.
@@ -80,14 +80,14 @@ it.each(['central-lease', 'token-ring', 'ricart-agrawala', 'maekawa'])(
 );
 
 it('the coordinator’s queue is always the order of the next entries', () => {
-  const { story, entered } = tellCrowd('central', 2);
+  const { story, entered } = tellContention('central', 2);
   const queues = story.steps.map(({ picture }) => picture.queue.nodes.map(({ id }) => id));
   expect(Math.max(...queues.map(({ length }) => length))).toBeGreaterThanOrEqual(4);
   for (const queue of queues) expect(entered.join()).toContain(queue.join());
 });
 
 it('a free coordinator enters before the requests that were still on their way to it', () => {
-  const { story, texts } = tellCrowd('central', 2);
+  const { story, texts } = tellContention('central', 2);
   expect(texts[1]).toBe('master enters as soon as it asks.');
   expect(texts[2]).toBe('kmc, mit, tapmi and sols ask for the lock and send REQUEST to master.');
   expect(story.steps.slice(1, 3).map(({ picture }) => picture.queue.nodes.length)).toEqual([0, 4]);
@@ -109,7 +109,7 @@ it('a request that is made after a message has arrived is told after that messag
 });
 
 it('each page of a diagram has a bar for the nodes that are inside on it, and for no other', () => {
-  const pages = tellCrowd('maekawa', 2).story.steps.map(({ picture }) => picture);
+  const pages = tellContention('maekawa', 2).story.steps.map(({ picture }) => picture);
   expect(new Set(pages.map(({ groups }) => groups[0])).size).toBeGreaterThan(2);
   for (const { diagram, groups } of pages) {
     const marks = groups.flatMap((group) => group.marks).filter(({ what }) => what !== 'ask');
@@ -121,14 +121,14 @@ it('each page of a diagram has a bar for the nodes that are inside on it, and fo
 });
 
 it('the token is with the node that is inside', () => {
-  const inside = tellCrowd('token-ring', 3).story.steps.flatMap(({ picture: { nodes, tokenAt } }) =>
+  const inside = tellContention('token-ring', 3).story.steps.flatMap(({ picture: { nodes, tokenAt } }) =>
     nodes.filter(({ state }) => state === 'inside').map(({ id }) => id === tokenAt),
   );
   expect(inside).toEqual([true, true, true, true, true]);
 });
 
 it('a node that enters has the timestamp that it sent, and defers exactly the later requests', () => {
-  const { story, sent, entered } = tellCrowd('ricart-agrawala', 4);
+  const { story, sent, entered } = tellContention('ricart-agrawala', 4);
   for (const [place, id] of entered.entries()) {
     const { picture } = story.steps.find(({ text }) => text.startsWith(`${names[id - 1]} enters`));
     const { time } = sent.find(({ from, name }) => from === id && name === 'REQUEST').message;
@@ -179,9 +179,9 @@ it('ends with the waiting node if the crash blocks the lock', () => {
 
 it('draws all messages of the holder’s entry before its crash, and none as on its way to it afterwards', () => {
   const { episode, texts } = tellCrash('ricart-agrawala');
-  const cast = castOf(names.map((name, i) => ({ id: i + 1, name, role: 'member' })));
-  const arrows = tellerOf(episode)
-    .figures(episode, cast, 760)
+  const nodeLabels = labelNodes(names.map((name, i) => ({ id: i + 1, name, role: 'member' })));
+  const arrows = explainerOf(episode)
+    .figures(episode, nodeLabels, 760)
     .flatMap(({ picture }) => picture.groups.flatMap((group) => group.arrows));
   expect(arrows.filter(({ from, label }) => from === 1 && label === 'REQUEST')).toHaveLength(4);
   expect(arrows.filter(({ to, label }) => to === 1 && label === 'REPLY')).toHaveLength(4);

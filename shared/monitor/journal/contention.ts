@@ -5,20 +5,20 @@
 
 import type { NodeId } from '../../core/protocol.ts';
 import { isMessageEvent } from '../../runtime/history.ts';
-import type { Crowd, LockEntry } from '../facts/episodes.ts';
+import type { Contention, LockEntry } from '../facts/episodes.ts';
 import type { ConsoleEvent } from '../facts/records.ts';
 import { entriesBetween, hasEnded, isSameEntry, never } from './lock-record.ts';
 import type { Draft, LockRecorder } from './lock-recorder.ts';
-import type { Cutter, RecentPast } from './recent-past.ts';
+import type { Extractor, RecentPast } from './recent-past.ts';
 
-export class CrowdCutter implements Cutter {
+export class ContentionExtractor implements Extractor {
   readonly #past: RecentPast;
   readonly #recorder: LockRecorder;
   /** The members that were told to enter, and have not left since. */
   readonly #told = new Set<number>();
-  /** Whether the queue has been empty since the last crowd. */
+  /** Whether the queue has been empty since the last episode. */
   #hasEmptied = true;
-  #crowd: Draft<Crowd> | undefined;
+  #contention: Draft<Contention> | undefined;
 
   constructor(past: RecentPast, recorder: LockRecorder) {
     this.#past = past;
@@ -45,15 +45,20 @@ export class CrowdCutter implements Cutter {
   }
 
   advanceTo(): void {
-    const crowd = this.#crowd;
-    if (crowd === undefined) return;
-    const followed = this.#recorder.follow(crowd.own);
-    const isSwitched = followed.length < crowd.own.length;
-    const own = isSwitched ? crowd.own : followed;
+    const contention = this.#contention;
+    if (contention === undefined) return;
+    const followed = this.#recorder.follow(contention.own);
+    const isSwitched = followed.length < contention.own.length;
+    const own = isSwitched ? contention.own : followed;
     const times = own.flatMap(({ enterUs, endUs }) => [enterUs, endUs]).filter((us) => us !== never);
-    const next = { ...crowd, own, toUs: Math.max(crowd.fromUs, ...times), isOver: isSwitched || own.every(hasEnded) };
+    const next = {
+      ...contention,
+      own,
+      toUs: Math.max(contention.fromUs, ...times),
+      isOver: isSwitched || own.every(hasEnded),
+    };
     this.#recorder.putEntries(next);
-    this.#crowd = next.isOver ? undefined : next;
+    this.#contention = next.isOver ? undefined : next;
   }
 
   #tell(node: number, atUs: number): void {
@@ -66,20 +71,20 @@ export class CrowdCutter implements Cutter {
     return entriesBetween(this.#past, [atUs, atUs]).filter((entry) => !hasEnded(entry));
   }
 
-  /** A crowd begins when all members but one compete. A member that was told to enter joins it for as long as it lasts. */
+  /** An episode of contention begins when all members but one compete. A member that was told to enter joins it for as long as it lasts. */
   #gather(open: readonly LockEntry[], atUs: number): void {
     const { members, bars, setup } = this.#past;
     const told = open.filter(({ node }) => this.#told.has(node));
-    const crowd = this.#crowd;
-    if (crowd !== undefined) {
-      const joined = told.filter(({ node }) => crowd.own.every((entry) => entry.node !== node));
-      const isOn = open.some((entry) => crowd.own.some((own) => isSameEntry(own, entry)));
-      if (isOn) this.#crowd = { ...crowd, own: [...crowd.own, ...joined] };
+    const contention = this.#contention;
+    if (contention !== undefined) {
+      const joined = told.filter(({ node }) => contention.own.every((entry) => entry.node !== node));
+      const isOn = open.some((entry) => contention.own.some((own) => isSameEntry(own, entry)));
+      if (isOn) this.#contention = { ...contention, own: [...contention.own, ...joined] };
       return;
     }
     const running = members.filter((id) => bars.stateOf(id) === 'running');
     if (!this.#hasEmptied || told.length < 2 || open.length < running.length - 1 || !setup?.mutex) return;
     this.#hasEmptied = false;
-    this.#crowd = { ...this.#past.beginEpisode('crowd', atUs, null), algorithm: setup.mutex, own: open };
+    this.#contention = { ...this.#past.beginEpisode('crowd', atUs, null), algorithm: setup.mutex, own: open };
   }
 }

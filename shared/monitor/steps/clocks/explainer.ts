@@ -5,7 +5,7 @@ import { type Convergence, isScramble } from '../../facts/episodes.ts';
 import type { Ending, Spread } from '../../sentences/convergence.ts';
 import { describeFact, type Fact } from '../../sentences/facts.ts';
 import { roundOffset } from '../../sentences/format.ts';
-import { type Cast, type StoryStep, type Teller, wordDraft } from '../story.ts';
+import { type Explainer, type NodeLabels, type StoryStep, wordDraft } from '../story.ts';
 import { chartOf } from './charts.ts';
 import { explainCorrection } from './explain.ts';
 
@@ -79,21 +79,21 @@ const summaryOf = (convergence: Convergence, ending = findEnding(convergence)): 
   ending,
 });
 
-function drawSamples(convergence: Convergence, cast: Cast): StoryStep['picture'] {
+function drawSamples(convergence: Convergence, nodeLabels: NodeLabels): StoryStep['picture'] {
   const { cause, origin } = convergence;
   const changes = cause === null || origin === 'start' ? [] : [cause];
-  const chart = chartOf(convergence, originNameOf(convergence), changes, cast);
+  const chart = chartOf(convergence, originNameOf(convergence), changes, nodeLabels);
   // Clocks that part begin too close together for their names.
   if (origin !== 'drift' || cause === null) return chart;
   return { ...chart, namesAt: 'end', lines: chart.lines.map(({ label, ...line }) => line) };
 }
 
-export const convergenceTeller: Teller<Convergence> = {
+export const convergenceExplainer: Explainer<Convergence> = {
   headline: (convergence, { nameOf }) => describeFact(summaryOf(convergence), nameOf),
-  figures: (convergence, cast) => [
-    wordDraft({ text: [summaryOf(convergence)], picture: drawSamples(convergence, cast) }, cast.nameOf),
+  figures: (convergence, nodeLabels) => [
+    wordDraft({ text: [summaryOf(convergence)], picture: drawSamples(convergence, nodeLabels) }, nodeLabels.nameOf),
     ...convergence.corrections.flatMap((correction) => {
-      const { subject, outcome, picture, messages, working, key } = explainCorrection(correction, cast);
+      const { subject, outcome, picture, messages, working, key } = explainCorrection(correction, nodeLabels);
       const drawn = messages?.picture ?? picture;
       const note = [key, messages?.note ?? []].flat().join(' ');
       return drawn === undefined
@@ -101,11 +101,11 @@ export const convergenceTeller: Teller<Convergence> = {
         : { text: `${subject}: ${outcome}.`, picture: drawn, working: messages?.working ?? working, note };
     }),
   ],
-  story(convergence, cast) {
-    const picture = drawSamples(convergence, cast);
-    const corrections = convergence.corrections.flatMap((one) => explainCorrection(one, cast).story.steps);
-    const first = wordDraft({ text: [summaryOf(convergence, null)], picture }, cast.nameOf);
-    const last = wordDraft({ text: [summaryOf(convergence)], picture }, cast.nameOf);
+  story(convergence, nodeLabels) {
+    const picture = drawSamples(convergence, nodeLabels);
+    const corrections = convergence.corrections.flatMap((one) => explainCorrection(one, nodeLabels).story.steps);
+    const first = wordDraft({ text: [summaryOf(convergence, null)], picture }, nodeLabels.nameOf);
+    const last = wordDraft({ text: [summaryOf(convergence)], picture }, nodeLabels.nameOf);
     return { title: 'The clocks over time', steps: corrections.length === 0 ? [last] : [first, ...corrections, last] };
   },
 };

@@ -1,12 +1,12 @@
 /** Which episodes of the lock the journal has. `steps/lock/lock.swarm.test.ts` checks what they say. */
 import { expect, it } from 'vitest';
-import { lockTellers } from '../../../../shared/monitor/steps/lock/tellers.ts';
+import { lockExplainers } from '../../../../shared/monitor/steps/lock/explainers.ts';
 import { createSimulatedConsole } from '../../../helpers/browser/simulated-console.ts';
 import { clusterOf, journalRun } from '../../../helpers/swarm/journal-run.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const allAsk = (atMs) => names.map((name) => `${atMs}ms enter ${name}`);
-const lockEpisodesOf = ({ episodes }) => episodes.filter(({ kind }) => kind in lockTellers);
+const lockEpisodesOf = ({ episodes }) => episodes.filter(({ kind }) => kind in lockExplainers);
 
 /** `think` is the mean time between an exit and the next request. */
 function run(mutex, edits, { think = 'off', spanS = 12, size = 5, election = 'bully' } = {}) {

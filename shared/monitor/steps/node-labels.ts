@@ -1,9 +1,9 @@
 import { assignHues, ledgerHue } from './hues.ts';
-import type { Cast } from './story.ts';
+import type { NodeLabels } from './story.ts';
 
-export function castOf(
+export function labelNodes(
   cluster: readonly { readonly id: number; readonly name: string; readonly role: string }[],
-): Cast {
+): NodeLabels {
   const hues = new Map(assignHues(cluster).map(({ id, hue }) => [id, hue]));
   const nodes = cluster.map(({ id, name, role }) => {
     return { id, name, role, label: role === 'member' ? `${id} ${name}` : name, hue: hues.get(id) ?? ledgerHue };

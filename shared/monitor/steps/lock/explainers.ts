@@ -3,13 +3,13 @@
 import { messageNameOf } from '../../../core/message-names.ts';
 import { namesWidthOf } from '../../../diagrams/draw.ts';
 import { layOutInGroups } from '../../../diagrams/in-groups.ts';
-import type { Crash, Crowd, LockEpisode, Overlap } from '../../facts/episodes.ts';
+import type { Contention, Crash, LockEpisode, Overlap } from '../../facts/episodes.ts';
 import { findRecovery, hasEntered } from '../../journal/lock-record.ts';
 import { describeFact, type Fact } from '../../sentences/facts.ts';
 import type { CrashOutcome } from '../../sentences/lock.ts';
 import { sliceGroups } from '../pages.ts';
 import type { GroupPicture } from '../pictures.ts';
-import { type Cast, type Teller, wordDraft } from '../story.ts';
+import { type Explainer, type NodeLabels, wordDraft } from '../story.ts';
 import { notesIf, tellLock } from './story.ts';
 import { diagramOf, messagesInSpan, type Timeline, timelineOf } from './timeline.ts';
 
@@ -18,8 +18,8 @@ const maxFigures = 3;
 /** With less width for each group, its arrows would be too steep to follow. In pixels. */
 const minGroupWidth = 28;
 
-const timelineFor = (episode: LockEpisode, cast: Cast): Timeline =>
-  timelineOf(episode, diagramOf(episode, cast, episode.kind === 'crash' ? episode.steps : []));
+const timelineFor = (episode: LockEpisode, nodeLabels: NodeLabels): Timeline =>
+  timelineOf(episode, diagramOf(episode, nodeLabels, episode.kind === 'crash' ? episode.steps : []));
 
 /** Splits the groups into as few equal parts as fit into `width`, and returns the first parts. */
 function splitGroups(timeline: Timeline, width: number): readonly GroupPicture[] {
@@ -35,26 +35,26 @@ function splitGroups(timeline: Timeline, width: number): readonly GroupPicture[]
   }
 }
 
-function createTeller<E extends LockEpisode>(
+function createExplainer<E extends LockEpisode>(
   headlineOf: (episode: E) => Fact,
   workingOf: (episode: E) => readonly Fact[],
-): Teller<E> {
+): Explainer<E> {
   return {
     headline: (episode, { nameOf }) => describeFact(headlineOf(episode), nameOf),
-    figures(episode, cast, width) {
-      const timeline = timelineFor(episode, cast);
+    figures(episode, nodeLabels, width) {
+      const timeline = timelineFor(episode, nodeLabels);
       const parts = splitGroups(timeline, width);
       const isShortened = episode.isShortened || parts.flatMap(({ groups }) => groups).length < timeline.groups.length;
       const note = notesIf({ 'later-steps-hidden': isShortened, 'messages-unknown': episode.lacksMessages });
       return parts.map((picture, i) => {
         const caption: Fact = i === 0 ? headlineOf(episode) : { kind: 'diagram-part', number: i + 1 };
         const ending = i === parts.length - 1 && { working: workingOf(episode), note };
-        return wordDraft({ text: [caption], picture, ...ending }, cast.nameOf);
+        return wordDraft({ text: [caption], picture, ...ending }, nodeLabels.nameOf);
       });
     },
-    story(episode, cast) {
+    story(episode, nodeLabels) {
       const working = episode.kind === 'crash' ? [] : workingOf(episode);
-      return tellLock(episode, timelineFor(episode, cast), { text: [headlineOf(episode)], working }, cast);
+      return tellLock(episode, timelineFor(episode, nodeLabels), { text: [headlineOf(episode)], working }, nodeLabels);
     },
   };
 }
@@ -73,23 +73,23 @@ function summariseCrash(crash: Crash): Fact {
   return { kind: 'crash', node, how, phase, role, hadToken, waiters: [...waiters], outcome: findOutcome(crash) };
 }
 
-function summariseCrowd({ own }: Crowd): Fact {
+function summariseContention({ own }: Contention): Fact {
   const entered = own.filter(hasEntered).sort((a, b) => a.enterUs - b.enterUs);
   return { kind: 'crowd', count: own.length, order: entered.map(({ node }) => node) };
 }
 
-function countMessages({ messages, span, lacksMessages, isShortened }: Crowd): readonly Fact[] {
+function countMessages({ messages, span, lacksMessages, isShortened }: Contention): readonly Fact[] {
   const delivered = messagesInSpan(messages, span).filter(({ outcome }) => outcome === 'received');
   if (lacksMessages || isShortened) return [];
   return [{ kind: 'lock-messages', names: delivered.map(({ kind }) => messageNameOf(kind)) }];
 }
 
-export const lockTellers = {
-  crash: createTeller<Crash>(summariseCrash, ({ steps, fromUs }) =>
+export const lockExplainers = {
+  crash: createExplainer<Crash>(summariseCrash, ({ steps, fromUs }) =>
     steps.map((step) => ({ kind: 'step-after-crash', step, afterUs: Math.max(0, step.atUs - fromUs) })),
   ),
-  crowd: createTeller<Crowd>(summariseCrowd, countMessages),
-  overlap: createTeller<Overlap>(
+  crowd: createExplainer<Contention>(summariseContention, countMessages),
+  overlap: createExplainer<Overlap>(
     ({ own, count, isPartitioned }) => ({ kind: 'overlap', nodes: own.map(({ node }) => node), count, isPartitioned }),
     () => [],
   ),
