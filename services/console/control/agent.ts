@@ -11,7 +11,7 @@ import { parseJson } from '../../../shared/core/json.ts';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
 import { type Access, bearerTokenOf, mayCommand } from '../access/access.ts';
 import type { SocketEndpoint } from '../access/sockets.ts';
-import { createProcessChannel, type ProcessChannel } from './process-channel.ts';
+import { createProcessChannel, type ProcessChannel, replacedCode } from './process-channel.ts';
 import type { RunProcessCommand } from './process-control.ts';
 
 const goingAwayCode = 1001;
@@ -39,7 +39,7 @@ export class Agent implements SocketEndpoint {
   /** The newest agent replaces the previous one. */
   handleOpen(socket: WebSocket): void {
     const channel = createProcessChannel('the agent', (message) => socket.send(JSON.stringify(message)));
-    this.#current?.socket.close(goingAwayCode, 'another agent replaced this one');
+    this.#current?.socket.close(replacedCode);
     this.#current = { socket, channel };
     keepAlive(socket, slowKeepAlive(this.#pingMs));
     socket.on('error', () => socket.terminate());

@@ -81,3 +81,6 @@ export function createProcessChannel(receiver: string, send: (message: ConsoleMe
     },
   };
 }
+
+/** The console closes an agent's WebSocket with this code when another agent connects. */
+export const replacedCode = 4000;

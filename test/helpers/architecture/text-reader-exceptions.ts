@@ -8,7 +8,6 @@ export const textReaderExceptions: Readonly<Record<string, string>> = {
   'shared/core/reasons.ts: why.replaceAll': 'histories store a reason as text',
   'shared/core/reasons.ts: why.match': 'histories store a reason as text',
   'shared/teaching/assignments/trace.ts: text.startsWith': 'released libraries send a warning as a log line',
-  'services/lab/commands/cluster/agent.ts: reason.startsWith': 'released consoles use one close code for two reasons',
   'shared/scenarios/text.ts: arg.replaceAll': 'histories and the HTTP API have the arguments of a fault as text',
   'services/web/views/scenarios/edit-list.tsx: replaceAll().replaceAll': 'a saved run stores its edits as text',
 

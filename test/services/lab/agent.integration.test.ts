@@ -1,9 +1,11 @@
 /** The agent serves a console of its own release only. It outlasts a failure of kubectl. */
+
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocketServer } from 'ws';
 import { Failure } from '../../../services/common/cli/failure.ts';
+import { replacedCode } from '../../../services/console/control/process-channel.ts';
 import { connectToKubernetes } from '../../../services/lab/client/kubernetes.ts';
 import { runLab } from '../../../services/lab/program.ts';
 import { release } from '../../../shared/core/release.ts';
@@ -31,7 +33,7 @@ it.each([
     socket.on('error', () => undefined);
     sockets.handleUpgrade(request, socket, head, (agent) => {
       agent.send(JSON.stringify({ type: 'act', id: 1, verb: 'kill', node: 'kmc' }));
-      agent.once('message', () => agent.close(1001, 'another agent'));
+      agent.once('message', () => agent.close(replacedCode));
     });
   });
   onTestFinished(() => void server.close());

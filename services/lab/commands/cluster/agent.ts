@@ -6,6 +6,7 @@
  * itself. While the agent runs, the console sends these commands to the agent instead. Then whole containers stop and
  * start, and a paused node can be resumed early.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { WebSocket } from 'ws';
@@ -14,6 +15,7 @@ import { parseJson } from '../../../../shared/core/json.ts';
 import { processCommands } from '../../../../shared/monitor/commands/process-commands.ts';
 import { exitCodes, Failure, usageFailure } from '../../../common/cli/failure.ts';
 import { createInterruptSignal } from '../../../common/cli/interrupts.ts';
+import { replacedCode } from '../../../console/control/process-channel.ts';
 import { serveConsoleRequests } from '../../../launcher/console-requests.ts';
 import type { TimedFaults } from '../../../launcher/timed-faults.ts';
 import { fetchState, OtherRelease } from '../../client/console-client.ts';
@@ -135,10 +137,9 @@ function serve(
       socket.terminate();
     });
     socket.on('error', () => undefined);
-    socket.once('close', (code, reason) => {
+    socket.once('close', (code) => {
       stopSignal.removeEventListener('abort', close);
-      if (wasConnected && code === goingAwayCode && String(reason).startsWith('another'))
-        reject(new Failure('another agent replaced this one'));
+      if (wasConnected && code === replacedCode) reject(new Failure('another agent replaced this one'));
       else resolve(wasConnected);
     });
   });
