@@ -77,9 +77,6 @@ export default defineConfig({
         // If the shell named a Kubernetes context, the commands that tests run would act on that cluster.
         env: { LOCKSTEP_KUBERNETES: '' },
         pool: 'forks',
-        // Node strips types with WebAssembly. When hundreds of threads start and end, V8 13 can free a piece of that
-        // code twice, and aborts with "Check failed: jit_page.has_value()".
-        execArgv: ['--no-wasm-code-gc'],
         maxWorkers: workers,
         isolate,
         experimental: native ? { viteModuleRunner: false, nodeLoader: false } : {},
