@@ -9,6 +9,7 @@ FROM ${NODE_IMAGE} AS tools
 WORKDIR /app
 COPY package.json package-lock.json ./
 COPY services/installer ./services/installer
+COPY services/common/held-files.ts services/common/block-thread.ts ./services/common/
 # This step fails if a download is missing, so that Docker does not keep an incomplete layer.
 RUN npm_config_update_notifier=false node services/installer/install.cjs --build-only && rm -rf /root/.npm
 COPY tsconfig.json LICENSE ./

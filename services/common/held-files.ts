@@ -62,11 +62,12 @@ export function removeFile(path: string): void {
   }
 }
 
-/** For a clean-up that a later one repeats. It tries once, and never fails. */
-export function removeUnlessHeld(path: string): void {
+/** For a clean-up that a later one repeats. It tries once, and returns whether the path is gone. */
+export function removeUnlessHeld(path: string): boolean {
   try {
     removeOnce(path);
+    return true;
   } catch {
-    // The path stays.
+    return false;
   }
 }

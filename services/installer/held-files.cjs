@@ -1,26 +1,8 @@
-/**
- * Renames and removes the installer's files, which a virus scanner or a running program may hold. The rules are those of
- * common/held-files.ts, which the installer cannot load on the Nodes that it must refuse.
- */
+/** The installer's folders are large, and a virus scanner or a running program may hold any file in them. */
 'use strict';
 const fs = require('node:fs');
 const path = require('node:path');
-
-const refusalCodes = ['EPERM', 'EACCES', 'EBUSY', 'ENOTEMPTY'];
-const pauseMs = 25;
-const limitMs = 5000;
-
-/** Only the pauses count, so that a laptop that has slept meanwhile does not give up. */
-function retryWhileHeld(operation) {
-  for (let waitedMs = 0; ; waitedMs += pauseMs) {
-    try {
-      return operation();
-    } catch (error) {
-      if (!refusalCodes.includes(error.code) || waitedMs >= limitMs) throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pauseMs);
-    }
-  }
-}
+const { removePath: removeWhole, removeUnlessHeld } = require('../common/held-files.ts');
 
 function succeeds(operation) {
   try {
@@ -43,16 +25,11 @@ function listContents(folder) {
   }
 }
 
-const removeOnce = (file) => fs.rmSync(file, { recursive: true, force: true });
-
-/** For a clean-up that a later one repeats. It tries once, and returns whether the path is gone. */
-const removeUnlessHeld = (file) => succeeds(() => removeOnce(file));
-
 /** Removes a file, a link, or a folder with its contents, if it exists. The limit applies to each file in a folder. */
 function removePath(file) {
   if (removeUnlessHeld(file)) return;
   listContents(file).forEach(removePath);
-  retryWhileHeld(() => removeOnce(file));
+  removeWhole(file);
 }
 
 /** Waits like `removePath`, but never fails, so that it neither hides an error nor spoils finished work. */

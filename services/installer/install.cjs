@@ -6,20 +6,28 @@
  * - `--prepare` ends a user's own `npm ci`. It adds only the native packages that npm has left out.
  *   It removes nothing that is installed, because `npm pack` runs it too.
  *
- * This file and those in install/ run before anything is installed, so they use no package. They use no recent syntax
- * either, so that an old Node gets as far as its refusal.
+ * This folder's files run before anything is installed, so they use no package. This one uses no recent syntax either,
+ * and loads the others only on a Node that it accepts.
  */
 'use strict';
 const fs = require('node:fs');
 const path = require('node:path');
+const { findFolderProblem, findNodeProblem } = require('./requirements.cjs');
+
+function exitWithError(message) {
+  const cannotStart = 78;
+  console.error(message);
+  process.exit(cannotStart);
+}
+
+const nodeProblem = findNodeProblem(true);
+if (nodeProblem !== undefined) exitWithError(nodeProblem);
+
 const { findProblem, findUnsupportedTools, listMissingNatives, readProject } = require('./inspect.cjs');
 const { removeAbandonedClaims, withLock } = require('./lock.cjs');
 const { describeSystem, nameOf } = require('./native-packages.cjs');
 const { addNativePackage, installPackages } = require('./packages.cjs');
 const { selectBuildPackages } = require('./select-packages.cjs');
-const { findFolderProblem, findNodeProblem } = require('./requirements.cjs');
-
-const cannotStart = 78;
 
 const isPrepare = process.argv.includes('--prepare');
 const isBuildOnly = process.argv.includes('--build-only');
@@ -82,8 +90,6 @@ const describeError = ({ code, message }) =>
   code === undefined ? message : `The installation failed: ${message}. See also docs/troubleshooting.md.`;
 
 function main() {
-  const nodeProblem = findNodeProblem(true);
-  if (nodeProblem !== undefined) throw new Error(nodeProblem);
   checkFolder();
   removeAbandonedClaims(claims);
   const system = describeSystem();
@@ -103,6 +109,5 @@ function main() {
 try {
   main();
 } catch (error) {
-  console.error(describeError(error));
-  process.exit(cannotStart);
+  exitWithError(describeError(error));
 }

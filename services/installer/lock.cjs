@@ -9,6 +9,7 @@
 const fs = require('node:fs');
 const path = require('node:path');
 const { Worker } = require('node:worker_threads');
+const { blockThread } = require('../common/block-thread.ts');
 const { isOtherProcess, removeAbandoned, removeTemporary, removeUnlessHeld } = require('./held-files.cjs');
 const { listFolder, readJson } = require('./files.cjs');
 
@@ -43,7 +44,7 @@ function watchClaims() {
 }
 
 /** The length is random, so that two installations that have both withdrawn do not collide again. */
-const pause = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, meanPauseMs * (0.5 + Math.random()));
+const pause = () => blockThread(meanPauseMs * (0.5 + Math.random()));
 
 function waitForTurn(folder) {
   const isRunning = watchClaims();

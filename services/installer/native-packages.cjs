@@ -40,20 +40,6 @@ function listNativeTools({ packages }, system) {
   });
 }
 
-const keepEntries = (object, keep) => Object.fromEntries(Object.entries(object).filter(([key]) => keep(key)));
-
-/** Returns the lockfile without the native packages of other systems. npm 10 would install those of both C libraries. */
-function withoutOtherSystems(lockfile, system) {
-  const isWanted = (folder) => !isNative(lockfile.packages[folder]) || fitsSystem(lockfile.packages[folder], system);
-  const packages = keepEntries(lockfile.packages, isWanted);
-  for (const [folder, entry] of Object.entries(packages)) {
-    if (entry.optionalDependencies === undefined) continue;
-    const optionalDependencies = keepEntries(entry.optionalDependencies, (name) => isWanted(folderOf(name)));
-    packages[folder] = { ...entry, optionalDependencies };
-  }
-  return { ...lockfile, packages };
-}
-
 const nameOf = (folder) => folder.replace(/^.*node_modules\//, '');
 
 /** Returns a project that requires one native package and nothing else, so that npm says why it cannot install it. */
@@ -71,5 +57,4 @@ module.exports = {
   listNativeTools,
   nameOf,
   selectNativePackage,
-  withoutOtherSystems,
 };

@@ -11,12 +11,14 @@ const path = require('node:path');
 const { listFolder, mergeFolder, readJson } = require('./files.cjs');
 const { removePath } = require('./held-files.cjs');
 const { findMissingPackage, record } = require('./inspect.cjs');
-const { nameOf, selectNativePackage, withoutOtherSystems } = require('./native-packages.cjs');
+const { nameOf, selectNativePackage } = require('./native-packages.cjs');
 
 /** The user's settings choose the registry and the proxy. These options override the settings that would change the result. */
 const listFixedOptions = (system) => [
   ...['--include=dev', '--include=optional', '--include=peer'],
   ...['--install-strategy=hoisted', '--engine-strict=false', '--ignore-scripts'],
+  // The lockfile has no URLs, so npm would refuse a locked version that is too new, such as a security fix.
+  '--min-release-age=0',
   ...['--no-audit', '--no-fund', '--loglevel=error'],
   ...Object.entries(system).map(([name, value]) => `--${name}=${value}`),
 ];
@@ -44,7 +46,7 @@ function stage({ manifest, lockfile }, { root, staging, system }, options = []) 
   removePath(staging);
   fs.mkdirSync(staging);
   fs.writeFileSync(path.join(staging, 'package.json'), JSON.stringify(manifest));
-  fs.writeFileSync(path.join(staging, 'package-lock.json'), JSON.stringify(withoutOtherSystems(lockfile, system)));
+  fs.writeFileSync(path.join(staging, 'package-lock.json'), JSON.stringify(lockfile));
   if (fs.existsSync(path.join(root, '.npmrc')))
     fs.copyFileSync(path.join(root, '.npmrc'), path.join(staging, '.npmrc'));
   return runNpm(['ci', ...listFixedOptions(system), ...options], staging).status === 0;

@@ -39,8 +39,9 @@ const writeNpm = () =>
     const fs = require('fs');
     const { packages } = JSON.parse(fs.readFileSync('package-lock.json'));
     const broken = require('./broken.json');
-    const wanted = Object.entries(packages).filter(([folder, { os, optional }]) => {
-      if (!folder || (os && !os.includes(process.platform))) return false;
+    const wanted = Object.entries(packages).filter(([folder, { optional, ...entry }]) => {
+      const fits = (key) => !entry[key] || entry[key].some((name) => process.argv.includes('--' + key + '=' + name));
+      if (!folder || !['os', 'cpu', 'libc'].every(fits)) return false;
       if (!(broken[folder]-- > 0)) return true;
       fs.writeFileSync(__dirname + '/broken.json', JSON.stringify(broken));
       if (optional) return false;
@@ -61,7 +62,9 @@ export const lastNpmCall = () => JSON.parse(readFileSync(join(clone, 'call.json'
 
 export function createClone(): void {
   clone = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep install-')));
-  cpSync('services/installer', join(clone, 'services/installer'), { recursive: true });
+  for (const path of ['services/installer', 'services/common/held-files.ts', 'services/common/block-thread.ts'])
+    cpSync(path, join(clone, path), { recursive: true });
+  write('services/package.json', { type: 'module' });
   write('broken.json', {});
   write('package.json', manifest);
   write('package-lock.json', { packages: { '': {}, ...tools, ...needed, ...foreign } });

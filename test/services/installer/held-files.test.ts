@@ -28,7 +28,7 @@ it('waits for each file of a folder in turn, and then for the folder', () => {
 it('gives a folder up at the first file that stays held', () => {
   const { disk } = holdFiles(Infinity, ['a', 'b']);
   expect(() => removePath(disk.folder)).toThrow('EPERM');
-  expect(disk.waitedMs).toBe(5_000);
+  expect(disk.waitedMs).toBe(5_175);
 });
 
 it.runIf(hasJunctions)('removes a held link, and not the files behind it', () => {

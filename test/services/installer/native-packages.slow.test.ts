@@ -105,6 +105,7 @@ it("runs npm with the folder's registry, and for this system", () => {
       '--include=peer',
       '--install-strategy=hoisted',
       '--engine-strict=false',
+      '--min-release-age=0',
     ]),
   });
 });
