@@ -76,7 +76,7 @@ export type Agreement = { readonly spreadUs: number } & (
   /** Names the clock that needs the most time. */
   | ({ readonly kind: 'converging'; readonly neededUs: number } & Distance)
   | ({ readonly kind: 'stuck' } & Obstacle)
-  /** Names the clock that is farthest off. Nothing shows yet whether the clocks will come together. */
+  /** Names the farthest clock, or the farthest of those that wait. Nothing shows yet whether the clocks will come together. */
   | ({ readonly kind: 'apart'; readonly reason: 'awaits-correction' | 'not-known' } & Distance)
 );
 
@@ -172,7 +172,9 @@ export function judgeClocks(cluster: ClusterClocks): Agreement {
     const last = findLargest(far, timeNeededBy);
     return { kind: 'converging', spreadUs, neededUs: timeNeededBy(last), ...distanceOf(last) };
   }
-  const farthest = findLargest(running, offsetOf);
+  // Devices ask in their own time, so they can still wait when the members are already slewing.
+  const waiting = running.filter((node) => node.clock.awaitsCorrection && offsetOf(node) > inSyncUs);
+  const farthest = findLargest(waiting.length > 0 ? waiting : running, offsetOf);
   const reason = farthest.clock.awaitsCorrection ? 'awaits-correction' : 'not-known';
   return { kind: 'apart', spreadUs, reason, ...distanceOf(farthest) };
 }

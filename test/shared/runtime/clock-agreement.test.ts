@@ -25,6 +25,12 @@ it.each([
   ['a device that slews', { d: slewing(1e6) }, { kind: 'converging', node: 'd', from: 'c', neededUs: 20e6 }],
   ['a leader before its fast slew', { c: slewing(1e6, -1e6, 500) }, { node: 'c', from: null, neededUs: 20e6 }],
   ['a jump', { a: { errorUs: 1e6, awaitsCorrection: true } }, { kind: 'apart', reason: 'awaits-correction' }],
+  [
+    'a device that still waits while a farther member slews',
+    { a: slewing(1e6), d: { errorUs: 800_000, awaitsCorrection: true } },
+    { kind: 'apart', reason: 'awaits-correction', node: 'd' },
+  ],
+  ['a right clock that waits', { a: slewing(1e6, -1e5), d: { awaitsCorrection: true } }, { ...notKnown, node: 'a' }],
   ['a slew that leaves most of the distance', { a: slewing(1e6, -1e5) }, notKnown],
   ['a slew that drift undoes', { a: { ...slewing(1e6), driftPpm: 60_000 } }, notKnown],
   ['a slew that is too slow to see', { a: slewing(1e6, -1e6, 50) }, notKnown],
