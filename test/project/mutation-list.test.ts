@@ -1,14 +1,16 @@
-/** The mutation lists in `test/tools/mutation/` quote source fragments, and go stale when the source changes. */
+/**
+ * Reading the lists in `test/tools/mutation/`. Only `npm run test:mutation` compares their fragments with the sources, so
+ * that rewriting a quoted line does not fail `npm test`.
+ */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { areas, drawSample, findStale, parseMutations, readMutations } from '../tools/mutation/list.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-it.each(areas)('each fragment in %s.txt occurs exactly once in its source, and its replacement differs', (area) => {
+it.each(areas)('%s.txt has mutations, and each replacement differs from its fragment', (area) => {
   const mutations = readMutations(area);
   expect(mutations.length).toBeGreaterThan(0);
-  expect(findStale(root, mutations)).toEqual([]);
   expect(mutations.filter(({ original, replacement }) => original === replacement)).toEqual([]);
 });
 

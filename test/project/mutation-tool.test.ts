@@ -1,10 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryFolder } from '../helpers/run-command.ts';
 import { chooseTests, findImporters } from '../tools/mutation/closest-tests.ts';
 import { selectMutants } from '../tools/mutation/generate.ts';
+import { areas, readMutations } from '../tools/mutation/list.ts';
 import { applyMutant } from '../tools/mutation/mutant.ts';
 import { select } from '../tools/mutation/selection.ts';
 import { findTargets } from '../tools/mutation/targets.ts';
@@ -73,7 +74,29 @@ it.each([
 it('finds the tests of a program in the folder of its name', () =>
   expect(chooseTests('services/a.cjs', ['test/services/a/b.test.ts'], new Map()).close).toHaveLength(1));
 
+/** A project of one test, and one source that consists of its listed fragments. The real source may have changed. */
+function writeListedFragments() {
+  const root = temporaryFolder();
+  writeFileSync(join(root, 'a.test.ts'), '');
+  const byFile = Map.groupBy(readMutations(areas[0]), ({ file }) => file);
+  const [file, listed] = byFile
+    .entries()
+    .find(
+      ([, all]) => all.length > 2 && all.every((a) => all.every((b) => a === b || !a.original.includes(b.original))),
+    );
+  mkdirSync(join(root, dirname(file)), { recursive: true });
+  writeFileSync(join(root, file), listed.map(({ original }) => original).join('\n'));
+  return { root, file, list: `${areas[0]}:${file}` };
+}
+
 it('takes a test file as a test to run, and not as a source', async () => {
-  const { tests, mutants } = await select(process.cwd(), [import.meta.filename, '--sample', '2']);
-  expect([tests, mutants.length]).toEqual([['test/project/mutation-tool.test.ts'], 2]);
+  const { root, list } = writeListedFragments();
+  const { tests, mutants } = await select(root, [list, 'a.test.ts', '--sample', '2']);
+  expect([tests, mutants.length]).toEqual([['a.test.ts'], 2]);
+});
+
+it('refuses a list with a fragment that its source no longer has, whichever mutants it would sample', async () => {
+  const { root, file } = writeListedFragments();
+  writeFileSync(join(root, file), '');
+  await expect(select(root, ['--sample', '1'])).rejects.toThrow(`${file}: 0 matches`);
 });
