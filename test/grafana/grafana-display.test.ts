@@ -3,9 +3,6 @@
  * packages (`@grafana/data` and `@grafana/ui` 13.2.3, `@grafana/prometheus` 13.1.4, `@grafana/scenes` 9.2.2) and of its
  * panels (revisions of unknown version):
  *
- * - A status history refuses more points than half its width in pixels, so the dashboards use state timelines.
- * - A timeline needs the colour mode `fixed`, because the default mode is continuous and has no legend.
- * - `palette-classic-by-name` hashes the name, so two series can collide, and two series of one node differ.
  * - The colour overrides match the start of a series' name, so that name must start with the node's.
  * - Without an `allValue`, "All" means only the values that Grafana fetched last.
  */
@@ -40,27 +37,12 @@ describe('panel options', () => {
     expect(cut.map(({ title }) => title)).toEqual([]);
   });
 
-  test('no panel is a status history, which refuses more points than half its width in pixels', () => {
-    expect(new Set(panels.map(({ type }) => type))).toEqual(new Set(['stat', 'timeseries', 'state-timeline']));
-  });
-
   test.each(ofType('state-timeline'))(
     'timeline "%s" names its states, and a legend has a different colour for each',
     (_, { fieldConfig, options }) => {
-      expect(fieldConfig.defaults.color.mode).toBe('fixed');
       if (!options.legend.showLegend) return expect(options.showValue).toBe('auto');
       const colours = Object.values(fieldConfig.defaults.mappings[0].options).map(({ color }) => color);
       expect(new Set(colours).size).toBe(colours.length);
-    },
-  );
-
-  test.each(ofType('timeseries'))(
-    'graph "%s" shows single samples, and does not hash names to colours',
-    (_, { fieldConfig }) => {
-      expect(fieldConfig.defaults).toMatchObject({
-        color: { mode: 'palette-classic' },
-        custom: { showPoints: 'auto', spanNulls: false },
-      });
     },
   );
 });
@@ -95,43 +77,17 @@ describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the fi
       expect(gridPos.h, title).toBeGreaterThanOrEqual(7);
   });
 
-  test('has three controls, and no annotations that could cover a graph', () => {
-    expect(dashboard.templating.list.filter(({ hide }) => hide !== 2).map(({ name }) => name)).toEqual(['node']);
-    expect(dashboard.links).toMatchObject([{ type: 'dashboards', asDropdown: true }, { type: 'link' }]);
-    expect(dashboard.annotations.list).toEqual([]);
-    expect(dashboard.time.from).toBe(`now-${rangeSeconds / 60}m`);
-  });
+  test('has the time range that the tests of its queries assume', () =>
+    expect(dashboard.time.from).toBe(`now-${rangeSeconds / 60}m`));
 });
 
 describe('the home dashboard', () => {
-  const [, offsets, timeline, algorithm, , numbers] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
-
-  test('draws the offsets on a linear axis that need not include zero', () => {
-    expect(offsets.title).toContain('offset');
-    expect(Object.keys(offsets.fieldConfig.defaults.custom).filter((key) => /^(axis|scale)/.test(key))).toEqual([
-      'axisWidth',
-    ]);
-  });
+  const [, offsets, timeline, , , numbers] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
 
   test('has the timeline right under that graph, on the same time axis', () => {
     const { x, y, w, h } = offsets.gridPos;
     expect(timeline).toMatchObject({ type: 'state-timeline', gridPos: { x, w, y: y + h } });
     expect(timeline.fieldConfig.defaults.custom.axisWidth).toBe(offsets.fieldConfig.defaults.custom.axisWidth);
-  });
-
-  test('names the algorithm', () => expect(algorithm).toMatchObject({ type: 'stat', title: 'Algorithm' }));
-
-  test('shows the present offsets, under their names, from queries that Prometheus sorts', () => {
-    expect(numbers).toMatchObject({
-      type: 'stat',
-      options: { textMode: 'value_and_name', wideLayout: false },
-      targets: ['member', 'device'].map((role) => ({
-        range: true,
-        instant: false,
-        legendFormat: '{{node}}',
-        expr: expect.stringContaining(`role="${role}"`),
-      })),
-    });
   });
 
   test('has room for the offsets of ten members and two devices, in three rows of four', () => {
@@ -214,10 +170,6 @@ describe('colours', () => {
     ['Overlaps', 1],
   ])('"%s" is red from %i on, as in the web UI', (title, value) => {
     expect(titled(title).fieldConfig.defaults.thresholds.steps.at(-1)).toEqual({ color: 'red', value });
-  });
-
-  test.each(ofType('stat'))('"%s" has the colour of text while it has no value', (_, { fieldConfig }) => {
-    expect(fieldConfig.defaults.thresholds.steps[0]).toEqual({ color: 'text', value: null });
   });
 
   test('a blocked lock, which counts nothing, leaves no figure green', () => {

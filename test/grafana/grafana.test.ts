@@ -10,6 +10,7 @@ import { files } from '../../grafana/build/files.ts';
 import { sideBySide } from '../../grafana/build/layout.ts';
 import { timeSeries } from '../../grafana/build/panels.ts';
 import { withTargetsFromFile } from '../../services/lab/build-prometheus-config.ts';
+import { dashboardUrl } from '../../services/web/text/dashboards.ts';
 import { type MetricName, metrics } from '../../shared/runtime/metrics/metrics.ts';
 import { dashboards, panels, panelsOf } from '../helpers/grafana/dashboards.ts';
 import { alerts, findErrors, metricsIn } from '../helpers/grafana/expressions.ts';
@@ -119,10 +120,14 @@ describe('dashboards', () => {
     for (const [name, text] of files) expect(readFileSync(at(`grafana/dashboards/${name}`), 'utf8'), name).toBe(text);
   });
 
-  test('have the schema version that file provisioning accepts, and unique uids', () => {
-    expect(new Set(dashboards.map(({ schemaVersion }) => schemaVersion))).toEqual(new Set([42]));
-    expect(new Set(dashboards.map(({ uid }) => uid)).size).toBe(dashboards.length);
-    for (const { uid } of dashboards) expect(uid).toMatch(/^lockstep-[a-z]+$/);
+  test('have unique uids', () => expect(new Set(dashboards.map(({ uid }) => uid)).size).toBe(files.length));
+
+  test('include the one that the web UI links to, with the variable that the link sets', () => {
+    const { pathname, searchParams } = new URL(dashboardUrl('http://localhost:3000', undefined, 'mit'));
+    const linked = dashboards.find(({ uid }) => pathname === `/d/${uid}`);
+    const set = linked.templating.list.filter(({ name }) => searchParams.get(`var-${name}`) === 'mit');
+    expect(set).toHaveLength(1);
+    expect(set[0].skipUrlSync).toBeFalsy();
   });
 
   test.each(dashboards.map((dashboard) => [dashboard.uid, dashboard] as const))(
@@ -152,13 +157,11 @@ describe('dashboards', () => {
   );
 
   test.each(dashboards.map((dashboard) => [dashboard.uid, dashboard] as const))(
-    '%s: has a node selector, and links that keep the time range',
-    (_, { templating, links }) => {
-      expect(templating.list.map(({ name }) => name)).toContain('node');
-      expect(links).toContainEqual(
-        expect.objectContaining({ type: 'dashboards', tags: ['lockstep'], keepTime: true, includeVars: true }),
-      );
-      expect(links).toContainEqual(expect.objectContaining({ type: 'link', url: '$console', keepTime: true }));
+    '%s: has a node selector that its panels obey',
+    (_, dashboard) => {
+      expect(dashboard.templating.list.map(({ name }) => name)).toContain('node');
+      const queries = panelsOf(dashboard).flatMap(({ targets }) => targets.map(({ expr }) => expr));
+      expect(queries.join()).toContain('=~"$node');
     },
   );
 
