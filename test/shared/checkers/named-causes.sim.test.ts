@@ -112,8 +112,8 @@ it('does not blame two leaders for a wait in a lock that uses none', () => {
 it.each([
   [['a', 'b', 'c'], 'partition c/a,b', /^c cannot reach a majority, so b rightly leads/, /^the link from c .* cut$/],
   [['a', 'b', 'c'], 'pause c', /^c cannot reach a majority, so b rightly leads/, /^c was paused$/],
-  [['a', 'b'], 'partition a/b', /^no node can reach a majority/, /^the link .* cut$/],
-  [['a', 'b', 'c'], 'partition a/b/c', /^no node can reach a majority/, /was cut$/],
+  [['a', 'b'], 'partition a/b', /^no node can reach a majority.* rightly no leader/, /^the link .* cut$/],
+  [['a', 'b', 'c'], 'partition a/b/c', /^no node can reach a majority.* rightly no leader/, /was cut$/],
 ])('says who may lead among %j in safe mode after %s', (nodes, fault, finding, cause) => {
   const run = runOf({ nodes, election: { algorithm: 'bully', mode: 'safe' }, timeline: [`3s ${fault}`] });
   expect(verdictOn('election.agreement', run)).toMatchObject({

@@ -39,6 +39,18 @@ it('counts a limited number of types, and loses no message', () => {
   expect(counts['program.mutex'].attempted).toBe(1_000 - 10 * maxCountedTypes);
 });
 
+it('counts the outcome of a message under the same name as its attempt, also beyond the limit', () => {
+  const counter = new MessageCounter();
+  for (let i = 0; i < maxCountedTypes + 3; i++) {
+    counter.recordAttempt(`program.mutex.t${i}`);
+    counter.recordOutcome(`program.mutex.t${i}`, 'delivered');
+  }
+  const counts = counter.all();
+  expect(Object.keys(counts)).toHaveLength(maxCountedTypes + 1);
+  expect(counts['program.mutex.t0']).toMatchObject({ attempted: 1, delivered: 1 });
+  expect(counts['program.mutex']).toMatchObject({ attempted: 3, delivered: 3 });
+});
+
 describe('the message filter of a link fault', () => {
   const parse = (name: string, program?: 'election') =>
     parseLinkFaultArguments('lose', ['all', '1', `message=${name}`], {

@@ -1,7 +1,9 @@
-/** Every step of an election agrees with the history of a seeded run. */
+/** Every step of an election or a lock agrees with the history of a seeded run. */
 import { describe, expect, it } from 'vitest';
+import { castOf } from '../../../../shared/monitor/steps/cast.ts';
 import { drawElection } from '../../../../shared/monitor/steps/election/drawn.ts';
 import { tellElection } from '../../../../shared/monitor/steps/election/story.ts';
+import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
 import { expectTrueArithmetic, messagesIn, plain } from '../../../helpers/sim/stories.ts';
 
@@ -89,4 +91,22 @@ describe('an election', () => {
     expect(textsOf(told.story).at(-1)).toContain('had not ended');
     expect(JSON.stringify(told.story)).not.toMatch(/COORDINATOR| won|wins|: leader/);
   });
+});
+
+it('a node that enters under Ricart-Agrawala is drawn with the replies that it defers', () => {
+  const asks = ['kmc', 'mit', 'tapmi', 'sols', 'master'].map((name) => `5s enter ${name}`);
+  const { store, cluster, nameOf } = storeAfter(7, asks, {
+    scenario: { nodes: 5 },
+    seed: 4,
+    instead: { mutex: 'ricart-agrawala' },
+  });
+  const crowd = store.journal.lastAt('crowd');
+  const { steps } = tellerOf(crowd).story(crowd, castOf(store.hello.value.cluster));
+  const entered = cluster.history.filter(({ kind }) => kind === 'mutex.entered').map(({ node }) => node);
+  const deferred = entered.map((id) => {
+    const { picture } = steps.find(({ text }) => text.startsWith(`${nameOf(id)} enters`));
+    return (picture.nodes.find((node) => node.id === id).detail.match(/\d+/g) ?? []).map(Number);
+  });
+  expect(entered).toHaveLength(5);
+  expect(deferred).toEqual(entered.map((_, place) => entered.slice(place + 1).toSorted()));
 });

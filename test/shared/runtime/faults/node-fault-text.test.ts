@@ -1,6 +1,6 @@
 /** Node and clock faults: how they are parsed, described and undone, and which are refused. */
 import { describe, expect, it } from 'vitest';
-import { explainNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
+import { explainFault, explainNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
 import {
   formatNodeFault,
   isNodeCommandName,
@@ -42,6 +42,15 @@ describe('a node fault', () => {
       description,
       undone,
     ]);
+  });
+
+  it.each([
+    ['stall kmc 2s', /^kmc stalls/],
+    ['pause kmc 2s', /^kmc is paused/],
+  ])('%s has its duration in a trace only if it ends as stated', (line, fact) => {
+    const [withEnd, withoutEnd] = [true, false].map((hasEnd) => String(explainFault(faultOf(line), hasEnd)));
+    expect([withEnd, withoutEnd]).toEqual([expect.stringMatching(fact), expect.stringMatching(fact)]);
+    expect([withEnd.includes('2 s'), withoutEnd.includes('2 s')]).toEqual([true, false]);
   });
 
   it.each([
