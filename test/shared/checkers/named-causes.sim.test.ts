@@ -127,3 +127,8 @@ it('says that the highest node should lead in safe mode once the partition has h
   const run = runOf({ election, span: '6001ms', timeline: ['3s partition c/a,b --for 3s'] });
   expect(verdictOn('election.agreement', run).finding).toMatch(/the leader should be c$/);
 });
+
+it('names the follower that refuses a correction beyond the panic limit', () => {
+  const run = runOf({ clock: 'berkeley', span: '45s', timeline: ['10s step a 1h'] });
+  expect(verdictOn('clock.convergence', run).ongoing.cause.description).toMatch(/^a refused .* 1 h/);
+});

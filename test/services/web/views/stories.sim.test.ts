@@ -6,6 +6,7 @@ import { tellElection } from '../../../../shared/monitor/steps/election/story.ts
 import { tellerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
 import { expectTrueArithmetic, messagesIn, plain } from '../../../helpers/sim/stories.ts';
+import { clusterOf, journalRun } from '../../../helpers/swarm/journal-run.ts';
 
 const textsOf = ({ steps }) => steps.map(({ text }) => plain(text));
 
@@ -91,6 +92,17 @@ describe('an election', () => {
     expect(textsOf(told.story).at(-1)).toContain('had not ended');
     expect(JSON.stringify(told.story)).not.toMatch(/COORDINATOR| won|wins|: leader/);
   });
+});
+
+it('an OK that misses its timeout is told as late, and not as missing', () => {
+  // With heartbeats, a node goes on waiting for a higher node that it trusts.
+  const scenario = { ...clusterOf(), election: { ...clusterOf().election, begins: 'manual' } };
+  const run = journalRun(['4s delay master:sols constant:450ms 2s', '4500ms elect sols'], { scenario, spanS: 6 });
+  const election = run.journal.lastAt('election', 4.5e6);
+  const [{ picture }] = tellerOf(election).figures(election, run.cast, 800);
+  expect(picture.diagram.marks.filter(({ kind }) => kind === 'wait')).toMatchObject([
+    { node: 4, does: { kind: 'gets-late-reply', reply: 'OK' } },
+  ]);
 });
 
 it('a node that enters under Ricart-Agrawala is drawn with the replies that it defers', () => {

@@ -7,6 +7,7 @@ import { maekawa } from '../../../../shared/algorithms/locks/maekawa/maekawa.ts'
 import { ricartAgrawala } from '../../../../shared/algorithms/locks/ricart-agrawala/ricart-agrawala.ts';
 import { roucairolCarvalho } from '../../../../shared/algorithms/locks/roucairol-carvalho/roucairol-carvalho.ts';
 import { suzukiKasami } from '../../../../shared/algorithms/locks/suzuki-kasami/suzuki-kasami.ts';
+import { explanation as ringExplanation } from '../../../../shared/algorithms/locks/token-ring/explanation.ts';
 import { tokenRing } from '../../../../shared/algorithms/locks/token-ring/token-ring.ts';
 import type { NodeId } from '../../../../shared/core/protocol.ts';
 import { type MonoTime, milliseconds } from '../../../../shared/core/time.ts';
@@ -130,3 +131,13 @@ describe('the Suzuki-Kasami token', () => {
 it('the token ring passes the token to the next higher id, and from the highest to the lowest', () => {
   expect(tokenRing(milliseconds(5)).init(two, [one, three], one)).toMatchObject({ ring: [three, one] });
 });
+
+it.each([
+  [1, 2, []],
+  [2, 4, [3]],
+  [5, 1, []],
+  [4, 2, [1, 5]],
+  [5, 3, [1, 2]],
+])('a token that goes from %i to %i on a ring of five skips %j', (from, to, skipped) =>
+  expect([1, 2, 3, 4, 5].filter((node) => ringExplanation.isSkipped(node, from, to))).toEqual(skipped),
+);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { Journal, maxEpisodes } from '../../../../shared/monitor/journal/journal.ts';
 import { JournalReader } from '../../../../shared/monitor/journal/reader.ts';
+import { Splice } from '../../../../shared/monitor/resume/splice.ts';
 
 const episode = (id, kind, more = {}) => ({ id, kind, fromUs: id * 1e6, messages: Array(100).fill({}), ...more });
 
@@ -40,4 +41,16 @@ it('gives a late reader, and one that was away, what a reader has that watched',
     ...[away.journal, new Journal()].map((to) => copy(journal, new JournalReader(), to)),
   ])
     expect(contentsOf(other)).toEqual(contentsOf(journal));
+});
+
+it('after a restart of the console, a new episode names its cause by the number that the stored journal gives it', () => {
+  const [stored, rebuilt] = [new Journal(), new Journal()];
+  for (const id of [1, 2]) stored.putChange({ id, kind: 'started', fromUs: id * 1e6 });
+  const splice = new Splice(rebuilt, { journal: stored, progress: { untilUs: 3e6, checkedUntilUs: 3e6 } }, 3e6);
+  const crash = { id: 1, kind: 'crashed', fromUs: 4e6 };
+  rebuilt.putChange(crash);
+  rebuilt.putEpisode(episode(5, 'election', { cause: crash }));
+  splice.update();
+  expect(stored.changes.at(-1)).toEqual({ ...crash, id: 3 });
+  expect(stored.lastAt('election').cause).toEqual(stored.changes.at(-1));
 });
