@@ -49,6 +49,12 @@ describe('every execution of an election', () => {
     const run = runScenario(read.ok ? read.scenario : expect.fail(read.errors.join('\n')));
     expect(checkRun(run).expectations).toMatchObject([{ met: true }]);
   });
+
+  it('with a crash loses only the messages of the crashed node, so Bully fails only if the winner crashes', () => {
+    const { violation } = modelCheckElection('bully', 'classic', { ...bounds, nodes: 4, crashes: 1 });
+    expect(violation.rule).toBe('election.one-leader');
+    expect(violation.steps.filter((step) => step.includes('crashes'))).toEqual([expect.stringMatching(/^3 /)]);
+  });
 });
 
 describe('the assumptions of locks', () => {

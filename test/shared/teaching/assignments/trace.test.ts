@@ -4,6 +4,7 @@ import { describeCheck } from '../../../../services/web/views/editor/worker/repo
 import { seconds } from '../../../../shared/core/time.ts';
 import { ProgramError } from '../../../../shared/runtime/program/process.ts';
 import { runProgram } from '../../../../shared/simulation/simulator/run-program.ts';
+import { checkAgreement } from '../../../../shared/teaching/assignments/checks/election.ts';
 import { createFailure, findViolation } from '../../../../shared/teaching/assignments/failure.ts';
 import { launcher, scenarioOf, send, timer } from '../../../helpers/unit/fake.ts';
 
@@ -213,4 +214,19 @@ it('gives the report the same trace as the terminal', () => {
       .split(/\s+/);
   expect(wordsOf(table)).toEqual(wordsOf(failure.trace.join(' ')));
   expect(table.replaceAll(/<(t[dh])\b.*?<\/\1>/gs, '')).toMatch(/^(?:<[^>]*>|\n)+$/);
+});
+
+it('if all nodes follow the wrong leader, marks the step in which the highest node chose it', () => {
+  // The other nodes choose later, so the step of n3 is not simply the last one.
+  const followN1 =
+    (id) =>
+    ({ type }) => {
+      if (type === 'init') return [timer('choose', 4 - id)];
+      return type === 'timer' ? [{ type: 'leader', id: 1 }] : [];
+    };
+  const played = runProgram(scenarioOf('election', { span: seconds(12) }), launcher(followN1));
+  expect(checkAgreement(played)).toMatchObject({
+    invariant: 'election.highest',
+    evidence: [{ node: 3, actions: [{ type: 'leader', id: 1 }] }],
+  });
 });

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { scenarioFileSchema } from '../../../../../shared/simulation/scenario/file/fields.ts';
 import { jsonSchemaOf } from '../../../../../shared/simulation/scenario/file/json-schema.ts';
+import { readScenario } from '../../../../../shared/simulation/scenario/file/reader.ts';
 
 const reference = (name) => new URL(`../../../../../docs/reference/${name}`, import.meta.url);
 const schema = jsonSchemaOf(scenarioFileSchema);
@@ -20,4 +21,10 @@ it('documents every field', () => {
   const page = readFileSync(reference('scenarios.md'), 'utf8');
   expect(keysIn(schema)).toContain('idlePause');
   expect(keysIn(schema).filter((key) => !new RegExp(`[\`.]${key}[\`.]`).test(page))).toEqual([]);
+});
+
+it.each(['seed', 'loss'])('the reader accepts %s within the published limits, and not beyond them', (key) => {
+  const { minimum, maximum } = schema.properties[key];
+  const isAccepted = (value) => readScenario({ lockstep: 5, name: 'x', [key]: value }).ok;
+  expect([minimum - 1, minimum, maximum, maximum + 1].map(isAccepted)).toEqual([false, true, true, false]);
 });
