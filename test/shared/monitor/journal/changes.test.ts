@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { AwaitedEffects } from '../../../../shared/monitor/journal/awaited-effects.ts';
 import { JournalWriter } from '../../../../shared/monitor/journal/writer.ts';
 import { describeChangeInFull } from '../../../../shared/monitor/sentences/changes.ts';
 import { partitionTeller } from '../../../../shared/monitor/steps/partition.ts';
@@ -265,4 +266,14 @@ it('has one change for the pause of a stalled node', () => {
 it('has a pause of the whole cluster and its console, which only the nodes can report', () => {
   const stalls = [1, 2, 3].map((node) => [25, node, 'heartbeat.stalled', { gap: 20e6 }]);
   expect(sentencesOf(stalls)).toEqual(['5 a, b and c did not run for 20 s']);
+});
+
+it('does not take a silence after the end of a short pause for the effect of that pause', () => {
+  const pause = { verb: 'pause', nodes: [3], trueUs: 5e6, afterUs: 0, lasts: 1e6 };
+  const causeAt = (trueUs) => {
+    const awaited = new AwaitedEffects();
+    awaited.add(pause, new Map([[3, 'running']]));
+    return awaited.take('paused', { kind: 'node.silent', node: 3, trueUs });
+  };
+  expect([causeAt(5.5e6), causeAt(7e6)]).toEqual([pause, undefined]);
 });

@@ -49,3 +49,9 @@ it('ends the leader’s bar at its crash', () => {
     { kind: 'down', node: 2, from: 1, to: 2 },
   ]);
 });
+
+it('names the node that a step learns about', () => {
+  const step = (at, input) => ({ ...send(at, 1, 2), input });
+  const { marks } = layoutOf(300, [step(100, { type: 'suspect', peer: 3 }), step(200, { type: 'leader', id: 2 })]);
+  expect(marks.map(({ cause }) => cause)).toEqual(['suspect n3', 'leader n2']);
+});

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { between, stream } from '../../../../shared/core/random.ts';
 import type { Input } from '../../../../shared/teaching/exercises/fields.ts';
 import { calculations } from '../../../../shared/teaching/exercises/index.ts';
+import { respell } from '../../../../shared/teaching/exercises/reader/spellings.ts';
 import { readInput, remarksOf, solve } from '../../../helpers/unit/solve.ts';
 
 const { ntp, logical } = calculations;
@@ -141,3 +142,9 @@ describe('logical', () => {
     expect(logical.solve({ events, messages: 'none' }).remarks).toEqual([]);
   });
 });
+
+it.each([
+  ['A=10.00.05, B=9.59.58', 'A=10:00:05, B=9:59:58'],
+  ['2021.06.01', '2021.06.01'],
+  ['01.06.21 13:48', '01.06.21 13:48'],
+])('takes points for colons only in a time of day: %s', (text, expected) => expect(respell(text)).toBe(expected));
