@@ -227,6 +227,7 @@ interface TimelineSpec extends PanelSpec {
 export function timeline({ states, namedIn, nameWidth = axisWidth, queries, ...spec }: TimelineSpec): Panel {
   const options = Object.fromEntries(states.map(({ text, color }, index) => [String(index), { text, color, index }]));
   return panel(
+    // A status history would refuse more points than half its width in pixels.
     'state-timeline',
     { ...spec, queries: queries.map((query) => ({ ...query, expr: `last_over_time((${query.expr})[2s:1s])` })) },
     // Grafana's default colour mode for this panel is a continuous one, for which it draws no legend.

@@ -112,8 +112,8 @@ it('does not blame two leaders for a wait in a lock that uses none', () => {
 it.each([
   [['a', 'b', 'c'], 'partition c/a,b', /^c cannot reach a majority, so b rightly leads/, /^the link from c .* cut$/],
   [['a', 'b', 'c'], 'pause c', /^c cannot reach a majority, so b rightly leads/, /^c was paused$/],
-  [['a', 'b'], 'partition a/b', /^no node can reach a majority/, /^the link .* cut$/],
-  [['a', 'b', 'c'], 'partition a/b/c', /^no node can reach a majority/, /was cut$/],
+  [['a', 'b'], 'partition a/b', /^no node can reach a majority.* rightly no leader/, /^the link .* cut$/],
+  [['a', 'b', 'c'], 'partition a/b/c', /^no node can reach a majority.* rightly no leader/, /was cut$/],
 ])('says who may lead among %j in safe mode after %s', (nodes, fault, finding, cause) => {
   const run = runOf({ nodes, election: { algorithm: 'bully', mode: 'safe' }, timeline: [`3s ${fault}`] });
   expect(verdictOn('election.agreement', run)).toMatchObject({
@@ -126,4 +126,9 @@ it('says that the highest node should lead in safe mode once the partition has h
   const election = { algorithm: 'bully', mode: 'safe' };
   const run = runOf({ election, span: '6001ms', timeline: ['3s partition c/a,b --for 3s'] });
   expect(verdictOn('election.agreement', run).finding).toMatch(/the leader should be c$/);
+});
+
+it('names the follower that refuses a correction beyond the panic limit', () => {
+  const run = runOf({ clock: 'berkeley', span: '45s', timeline: ['10s step a 1h'] });
+  expect(verdictOn('clock.convergence', run).ongoing.cause.description).toMatch(/^a refused .* 1 h/);
 });

@@ -1,9 +1,12 @@
-/** Every step of an election agrees with the history of a seeded run. */
+/** Every step of an election or a lock agrees with the history of a seeded run. */
 import { describe, expect, it } from 'vitest';
 import { drawElection } from '../../../../shared/monitor/steps/election/drawn.ts';
 import { tellElection } from '../../../../shared/monitor/steps/election/story.ts';
+import { labelNodes } from '../../../../shared/monitor/steps/node-labels.ts';
+import { explainerOf } from '../../../../shared/monitor/steps/tell.ts';
 import { storeAfter } from '../../../helpers/browser/simulated-store.ts';
 import { expectTrueArithmetic, messagesIn, plain } from '../../../helpers/sim/stories.ts';
+import { clusterOf, journalRun } from '../../../helpers/swarm/journal-run.ts';
 
 const textsOf = ({ steps }) => steps.map(({ text }) => plain(text));
 
@@ -89,4 +92,33 @@ describe('an election', () => {
     expect(textsOf(told.story).at(-1)).toContain('had not ended');
     expect(JSON.stringify(told.story)).not.toMatch(/COORDINATOR| won|wins|: leader/);
   });
+});
+
+it('an OK that misses its timeout is told as late, and not as missing', () => {
+  // With heartbeats, a node goes on waiting for a higher node that it trusts.
+  const scenario = { ...clusterOf(), election: { ...clusterOf().election, begins: 'manual' } };
+  const run = journalRun(['4s delay master:sols constant:450ms 2s', '4500ms elect sols'], { scenario, spanS: 6 });
+  const election = run.journal.lastAt('election', 4.5e6);
+  const [{ picture }] = explainerOf(election).figures(election, run.nodeLabels, 800);
+  expect(picture.diagram.marks.filter(({ kind }) => kind === 'wait')).toMatchObject([
+    { node: 4, does: { kind: 'gets-late-reply', reply: 'OK' } },
+  ]);
+});
+
+it('a node that enters under Ricart-Agrawala is drawn with the replies that it defers', () => {
+  const asks = ['kmc', 'mit', 'tapmi', 'sols', 'master'].map((name) => `5s enter ${name}`);
+  const { store, cluster, nameOf } = storeAfter(7, asks, {
+    scenario: { nodes: 5 },
+    seed: 4,
+    instead: { mutex: 'ricart-agrawala' },
+  });
+  const crowd = store.journal.lastAt('crowd');
+  const { steps } = explainerOf(crowd).story(crowd, labelNodes(store.hello.value.cluster));
+  const entered = cluster.history.filter(({ kind }) => kind === 'mutex.entered').map(({ node }) => node);
+  const deferred = entered.map((id) => {
+    const { picture } = steps.find(({ text }) => text.startsWith(`${nameOf(id)} enters`));
+    return (picture.nodes.find((node) => node.id === id).detail.match(/\d+/g) ?? []).map(Number);
+  });
+  expect(entered).toHaveLength(5);
+  expect(deferred).toEqual(entered.map((_, place) => entered.slice(place + 1).toSorted()));
 });
