@@ -14,7 +14,6 @@ import { formatLockTable, type LockResult, runMutexBench } from '../mutex.ts';
 import { runSimulatorBench, type SimulatorFigures, warmUpClusters } from '../simulator.ts';
 import { type LeaderFault, leaderFaults } from '../subject.ts';
 import { formatFailoverTable } from '../summary.ts';
-import { registerAgainstBench } from './against.ts';
 import { registerCheckBench } from './check.ts';
 import { registerClockBench } from './clock.ts';
 import { formatMachine } from './machine.ts';
@@ -29,7 +28,6 @@ Examples:
   npx lockstep bench clock
   npx lockstep bench simulator
   npx lockstep bench check bully -- python3 bully.py
-  npx lockstep bench against ../before
   npx lockstep bench failover --json
 `;
 
@@ -103,7 +101,6 @@ export function registerBench(program: Command): void {
     )
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchSimulator);
-  registerAgainstBench(bench);
 }
 
 async function benchSimulator({
