@@ -1,7 +1,7 @@
 /** Reading the CPU time of containers, and grouping it into the figures of an idle cluster. */
 import { expect, it } from 'vitest';
-import { findCpuFile, parseCpuSeconds } from '../../../../tools/bench/against/cgroup.ts';
-import { groupCpu } from '../../../../tools/bench/against/idle.ts';
+import { findCpuFile, parseCpuSeconds } from '../../../../tools/bench/checkout/cgroup.ts';
+import { groupCpu } from '../../../../tools/bench/checkout/idle.ts';
 
 it.each([
   ['version 2', '0::/system.slice/docker-abc123.scope\n', '/sys/fs/cgroup/system.slice/docker-abc123.scope/cpu.stat'],

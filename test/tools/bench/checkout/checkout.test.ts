@@ -9,7 +9,7 @@ import {
   runCommand,
   runJsonCommand,
   systemEnvironment,
-} from '../../../../tools/bench/against/checkout.ts';
+} from '../../../../tools/bench/checkout/checkout.ts';
 
 function createFolder(files: Record<string, string>): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-checkout-')));
