@@ -70,7 +70,7 @@ const twinNames: Readonly<Record<string, string>> = { 'ricart-agrawala': 'tenth'
 const twinOf = (name: string): string => twinNames[name] ?? `twin${name.replaceAll('-', '')}x`;
 
 beforeAll(() => {
-  for (const part of ['shared', 'services', 'package.json', 'tsconfig.json'])
+  for (const part of ['shared', 'services', 'tools', 'package.json', 'tsconfig.json'])
     cpSync(join(root, part), join(copy, part), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
   for (const name of lockNames) addTwin('locks', twinOf(name), name);
@@ -116,7 +116,7 @@ it('a sixth election works everywhere that the other five do', () => {
   );
   expect(Object.keys(sixth.messages)).toContain('sixth.election');
   expect(sixth).toMatchObject({ messages: known.messages, verdicts: known.verdicts });
-  expect(JSON.parse(lockstep('mutants', '--of', 'sixth', '--json'))).toMatchObject({ planted: 3, caught: 3 });
+  expect(JSON.parse(run('tools/mutants/main.ts', '--of', 'sixth', '--json'))).toMatchObject({ planted: 3, caught: 3 });
   expect(JSON.parse(lockstep('search', 'sixth', '--nodes', '2', '--json'))).toMatchObject({
     complete: true,
     violation: null,
@@ -132,7 +132,7 @@ it('a tenth lock works everywhere that the other nine do', () => {
   expect(mutex).toMatchObject({ entries: 40, overlaps: 0, messagesPerEntry: 6, expected: { least: 6, most: 6 } });
   expect(verdicts).toContainEqual(expect.objectContaining({ rule: 'mutex.order' }));
   expect(verdicts.filter(({ verdict }: { readonly verdict: string }) => verdict !== 'holds')).toEqual([]);
-  expect(JSON.parse(lockstep('mutants', '--of', 'tenth', '--json'))).toMatchObject({ planted: 4, caught: 4 });
+  expect(JSON.parse(run('tools/mutants/main.ts', '--of', 'tenth', '--json'))).toMatchObject({ planted: 4, caught: 4 });
   expect(JSON.parse(lockstep('search', 'tenth', '--nodes', '2', '--json'))).toMatchObject({
     complete: true,
     violation: null,
@@ -227,8 +227,12 @@ describe('a new ring election, whose messages have field names of their own', ()
   });
 
   it('has its mutant caught by ring.winner', () => {
-    expect(resultOf('mutants --of round-trip')).toMatchObject({ planted: 1, caught: 1 });
+    const result = JSON.parse(runInClone('node tools/mutants/main.ts --of round-trip --json'));
+    expect(result).toMatchObject({ planted: 1, caught: 1 });
   });
 
-  it.each(['typecheck', 'test'])('passes npm run %s', (name) => void runScript(name), 15 * minutes);
+  const typeChecks = scripts.check.split(' && ').filter((command) => command.startsWith('tsc '));
+  it('passes the type checks of npm run check', () => void runInClone(typeChecks.join(' && ')), 15 * minutes);
+
+  it('passes npm test', () => void runScript('test'), 15 * minutes);
 });

@@ -1,5 +1,5 @@
 /** `npm run bench --` */
-import { runAsProcess } from '../../services/lab/program.ts';
+import { runScript } from '../npm-script.ts';
 import { registerBench } from './commands/bench.ts';
 
-await runAsProcess(['bench', ...process.argv.slice(2)], registerBench);
+await runScript('bench', registerBench);

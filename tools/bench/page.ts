@@ -1,20 +1,19 @@
 /**
  * Measures the CPU time, memory and latency of the web UI. It asserts nothing, because the results depend on the
  * machine and its load.
- *
- *     npm run bench:page -- [TRIALS] [tab] [exercise] [calm] [apart] [crowd] [heap] [crown]
  */
 import { execFileSync } from 'node:child_process';
 import { availableParallelism, loadavg } from 'node:os';
 import type { Browser, CDPSession, Page } from 'playwright-core';
+import { packageFolder } from '../../services/common/package.ts';
 import { openPage, startChromium } from '../../test/helpers/browser/chromium.ts';
 import { measureHeapAfter } from '../../test/helpers/browser/heap.ts';
 import { startLab } from '../../test/helpers/browser/lab.ts';
 import { startSimulated } from '../../test/helpers/browser/simulated.ts';
 import { serveSite } from '../../test/helpers/browser/site.ts';
+import { buildWebUi } from '../web-builds.ts';
+import type { PageMeasurement } from './commands/page.ts';
 
-const trials = Number(process.argv[2] ?? 20);
-const selected = process.argv.slice(3);
 /** Garbage collection and compilation come in bursts. One minute includes several of them. */
 const watchedMs = 60_000;
 const viewport = { width: 1280, height: 720 };
@@ -102,7 +101,7 @@ async function calm(browser: Browser, start = startTenNodes): Promise<void> {
 }
 
 /** Measures the time from a new leader in `/api/state` until the web UI shows its crown. */
-async function crown(browser: Browser): Promise<void> {
+async function crown(browser: Browser, trials: number): Promise<void> {
   const lab = await startLab();
   try {
     const page = await open(browser, lab.url);
@@ -149,7 +148,7 @@ async function crown(browser: Browser): Promise<void> {
   }
 }
 
-async function crowd(browser: Browser): Promise<void> {
+async function crowd(browser: Browser, trials: number): Promise<void> {
   const lab = await startSimulated(
     {
       members: 10,
@@ -233,7 +232,7 @@ async function heap(browser: Browser): Promise<void> {
  * Measures how soon the static site shows the clocks on a CPU slowed four times, and how soon it shows a change made 30
  * s into a run.
  */
-async function tab(browser: Browser): Promise<void> {
+async function tab(browser: Browser, trials: number): Promise<void> {
   const site = await serveSite();
   try {
     const first: number[] = [];
@@ -280,7 +279,7 @@ async function tab(browser: Browser): Promise<void> {
 }
 
 /** Measures the time from a change of a field until the frame that has the new answer, for each task of the lab sheet. */
-async function exercise(browser: Browser): Promise<void> {
+async function exercise(browser: Browser, trials: number): Promise<void> {
   const site = await serveSite();
   const changes: readonly (readonly [task: string, flag: string, textOf: (i: number) => string])[] = [
     ['Task 1', 'clocks', (i) => `3:00,3:15,3:25,2:50,2:${10 + (i % 40)}`],
@@ -335,15 +334,26 @@ const once = `
   });
 `;
 
-console.log(
-  `${availableParallelism()} cores, load ${loadavg()
-    .map((one) => one.toFixed(1))
-    .join(' ')}, ${new Date().toISOString()}`,
-);
-const browser = await startChromium();
-try {
-  for (const measure of [tab, exercise, calm, apart, crowd, heap, crown])
-    if (selected.length === 0 || selected.includes(measure.name)) await measure(browser);
-} finally {
-  await browser.close();
+const measurements: Readonly<Record<PageMeasurement, (browser: Browser, trials: number) => Promise<void>>> = {
+  tab,
+  exercise,
+  calm: (browser) => calm(browser),
+  apart,
+  crowd,
+  heap,
+  crown,
+};
+
+export async function runPageBench(names: readonly PageMeasurement[], trials: number): Promise<void> {
+  // The helpers that start a cluster and serve the site use paths from the project's root.
+  process.chdir(packageFolder);
+  buildWebUi();
+  const load = loadavg().map((one) => one.toFixed(1));
+  console.log(`${availableParallelism()} cores, load ${load.join(' ')}, ${new Date().toISOString()}`);
+  const browser = await startChromium();
+  try {
+    for (const name of names) await measurements[name](browser, trials);
+  } finally {
+    await browser.close();
+  }
 }

@@ -1,5 +1,5 @@
 /**
- * `lockstep mutants`: mutation testing. Simulates a cluster with and without each deliberate bug, and reports the
+ * `npm run mutants`: mutation testing. Simulates a cluster with and without each deliberate bug, and reports the
  * invariant that catches the bug.
  */
 import type { Command } from 'commander';
@@ -23,15 +23,14 @@ const stepsPerRun = 8_000;
 
 const examples = `
 Examples:
-  npx lockstep mutants
-  npx lockstep mutants --of ricart-agrawala
-  npx lockstep mutants --json
+  npm run mutants
+  npm run mutants -- --of ricart-agrawala
+  npm run -s mutants -- --json
 `;
 
 export function registerMutants(program: Command): void {
   const parts = [...new Set(mutants.map(({ name }) => partOf(name)))];
   program
-    .command('mutants')
     .description('simulate clusters with deliberate bugs (mutants), and verify that the checkers catch each one')
     .addHelpText('before', examples)
     .option('--of <part>', `run only the mutants of one part: ${parts.join(', ')}`)

@@ -1,4 +1,4 @@
-/** All mutants that `lockstep mutants` runs. */
+/** All mutants that `npm run mutants` runs. */
 import { algorithmMutants } from './algorithms.ts';
 import { hazardMutants } from './hazards.ts';
 import { infrastructureMutants } from './infrastructure.ts';

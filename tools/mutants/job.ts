@@ -1,5 +1,5 @@
 /**
- * The runs of `lockstep mutants` as a job. Each part is the run of one mutant or of one baseline, and its result is the
+ * The runs of `npm run mutants` as a job. Each part is the run of one mutant or of one baseline, and its result is the
  * run's `bug` verdicts.
  */
 import { isDeepStrictEqual } from 'node:util';

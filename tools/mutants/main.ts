@@ -1,5 +1,5 @@
 /** `npm run mutants --` */
-import { runAsProcess } from '../../services/lab/program.ts';
+import { runScript } from '../npm-script.ts';
 import { registerMutants } from './command.ts';
 
-await runAsProcess(['mutants', ...process.argv.slice(2)], registerMutants);
+await runScript('mutants', registerMutants);

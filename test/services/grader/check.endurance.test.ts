@@ -6,6 +6,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { packageFolder } from '../../../services/common/package.ts';
 import { assignments } from '../../helpers/built-in-assignments.ts';
 import { isRunning } from '../../helpers/integration/is-running.ts';
 import { waitForExit } from '../../helpers/integration/lab/command-line.ts';
@@ -215,18 +216,11 @@ describe('grade', () => {
   });
 });
 
-test('bench check measures a passing and a failing program', async () => {
-  const { lockstep } = createWorkspace({ 'nothing.py': withHandler('pass') });
-  const { out } = await lockstep(
-    'bench',
-    'check',
-    'cristian',
-    '--failing',
-    'python3 nothing.py',
-    '--json',
-    '--',
-    'python3',
-    'cristian.py',
+test('npm run bench -- check measures a passing and a failing program in the current folder', async () => {
+  const { startLine } = createWorkspace({ 'nothing.py': withHandler('pass') });
+  const bench = `npm --prefix "${packageFolder}" run -s bench --`;
+  const { out } = await waitForExit(
+    startLine(`${bench} check cristian --failing "python3 nothing.py" --json -- python3 cristian.py`),
   );
   const { interpreter, passing, failing } = JSON.parse(out);
   expect(interpreter).toMatch(/^Python 3/);

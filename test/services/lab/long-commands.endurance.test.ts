@@ -3,11 +3,17 @@ import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { shareOfDay } from '../../../tools/suites/long/date.ts';
-import { runLockstep, waitForExit } from '../../helpers/integration/lab/command-line.ts';
+import { runLockstep, spawnNode, toolPath, waitForExit } from '../../helpers/integration/lab/command-line.ts';
 
 const script = fileURLToPath(new URL('../../../services/lab/lockstep.cjs', import.meta.url));
 const inTerminal = 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))';
 const eraseLine = '\r\x1b[K';
+
+/** Returns the file that Node starts for this command line, followed by its arguments. */
+function wordsOf(line: string): readonly string[] {
+  const [name, ...args] = line.split(' ');
+  return name === 'mutants' ? [toolPath(name), ...args] : [script, name, ...args];
+}
 
 /**
  * Runs a shell command in a terminal, and presses Ctrl-C once the output matches `when`. `screen` is the text that
@@ -15,7 +21,9 @@ const eraseLine = '\r\x1b[K';
  */
 async function runInTerminal(line: string, when?: RegExp) {
   const { NODE_OPTIONS: _, ...env } = process.env;
-  const child = spawn('python3', ['-c', inTerminal, 'sh', '-c', `exec "$0" "$1" ${line}`, process.execPath, script], {
+  const [file, ...args] = wordsOf(line);
+  const command = `exec "$0" "$1" ${args.join(' ')}`;
+  const child = spawn('python3', ['-c', inTerminal, 'sh', '-c', command, process.execPath, file], {
     env: { ...env, TERM: 'xterm' },
   });
   onTestFinished(() => void child.kill());
@@ -85,7 +93,7 @@ const largeJobs = [
 ];
 
 test.each(shareOfDay(largeJobs, 2))('%s prints the same bytes on one thread and on three', async (line) => {
-  const run = (jobs: string) => runLockstep([...line.split(' '), '--jobs', jobs]);
+  const run = (jobs: string) => waitForExit(spawnNode([...wordsOf(line), '--jobs', jobs]));
   const one = await run('1');
   expect(JSON.parse(one.out)).not.toHaveProperty('error');
   expect(await run('3')).toEqual(one);

@@ -1,19 +1,20 @@
-/** `lockstep bench` on real processes. The tests check the output, not the speed or the accuracy. */
+/** `npm run bench` on real processes. The tests check the output, not the speed or the accuracy. */
 import { globSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { listDescendants } from '../../../services/common/program/process-group.ts';
 import { disciplineNames } from '../../../shared/algorithms/clocks/disciplines/index.ts';
-import type { MeasurementResult } from '../../../tools/bench/against/figures.ts';
+import type { Figure } from '../../../tools/bench/checkout/figures.ts';
 import type { Accuracy } from '../../../tools/bench/clock.ts';
 import type { ComparedCase } from '../../../tools/bench/summary.ts';
 import { shareOfDay } from '../../../tools/suites/long/date.ts';
-import { isAlive, runLockstep, spawnLockstep, waitForExit } from '../../helpers/integration/lab/command-line.ts';
+import { isAlive, spawnNode, toolPath, waitForExit } from '../../helpers/integration/lab/command-line.ts';
+
+const runBench = (args: readonly string[]) => waitForExit(spawnNode([toolPath('bench'), ...args]));
 
 test('failover is measured for each mode, settings and fault', { timeout: 180_000 }, async () => {
-  const { code, out, err } = await runLockstep([
-    'bench',
+  const { code, out, err } = await runBench([
     'failover',
     '--trials',
     '1',
@@ -47,35 +48,39 @@ test('failover is measured for each mode, settings and fault', { timeout: 180_00
   }
 });
 
-test('a checkout is compared with itself', { timeout: 300_000 }, async () => {
-  const { code, out, err } = await runLockstep([
-    'bench',
-    'against',
-    '.',
-    '--quick',
-    '--only',
-    'simulator,cores',
-    '--json',
-  ]);
+test.each([
+  ['cores --quick --runs 1', ['mutants', 'compare', 'simulate'], ['all cores', 'one core']],
+  ['memory --seconds 6', ['run', 'run --history', 'replay'], ['6 s', '60 s']],
+])('bench %s measures a checkout', { timeout: 300_000 }, async (line, commands, variants) => {
+  const { code, out, err } = await runBench([...line.split(' '), '--checkout', '.', '--json']);
   expect([code, err]).toEqual([0, '']);
-  const { measurements } = JSON.parse(out) as { readonly measurements: readonly MeasurementResult[] };
-  const compared = { this: expect.any(Number), other: expect.any(Number), ratio: expect.any(Number) };
-  expect(measurements).toMatchObject([
-    { name: 'simulator', status: 'measured', figures: [compared, compared] },
-    { name: 'cores', status: 'measured', notes: Array(3).fill(expect.stringContaining('same bytes')) },
-  ]);
+  const { figures } = JSON.parse(out) as { readonly figures: readonly Figure[] };
+  const names = commands.flatMap((command) => variants.map((variant) => `${command}, ${variant}`));
+  expect(figures.map(({ name }) => name).toSorted()).toEqual(names.toSorted());
+  for (const { median } of figures) expect(median).toBeGreaterThan(0);
+});
+
+test.each([
+  ['simulator --clusters 2', { clusterHoursPerCpuMinute: expect.any(Number), eventsPerSecond: expect.any(Number) }],
+  [
+    'clock-recovery --runs 1',
+    { cases: expect.arrayContaining([{ clock: 'berkeley', name: 'leap master', longestSeconds: expect.any(Number) }]) },
+  ],
+])('bench %s measures simulated clusters', async (line, result) => {
+  const { code, out, err } = await runBench([...line.split(' '), '--json']);
+  expect([code, err]).toEqual([0, '']);
+  expect(JSON.parse(out)).toMatchObject({ ok: true, ...result });
 });
 
 test.each([
   ['failover --with none', { cases: [] }],
   ['clock --with none', { links: [] }],
-  ['against . --only failover', { measurements: [{ name: 'failover', status: 'incomplete' }] }],
 ])(
   'an interrupted bench %s prints a partial result, and leaves no cluster',
   { timeout: 120_000 },
   async (args, result) => {
     const TMPDIR = mkdtempSync(join(tmpdir(), 'lockstep-interrupted-'));
-    const child = spawnLockstep(['bench', ...args.split(' '), '--json'], { TMPDIR });
+    const child = spawnNode([toolPath('bench'), ...args.split(' '), '--json'], { TMPDIR });
     onTestFinished(() => {
       child.kill();
       rmSync(TMPDIR, { recursive: true, force: true, maxRetries: 5 });
@@ -112,7 +117,7 @@ test.each(shareOfDay(disciplineNames))(
       '--seed',
       '7',
     ];
-    const { code, out, err } = await runLockstep(['bench', 'clock', '--discipline', discipline, ...flags, '--json']);
+    const { code, out, err } = await runBench(['clock', '--discipline', discipline, ...flags, '--json']);
     expect([code, err]).toEqual([0, '']);
     const { links } = JSON.parse(out) as { readonly links: readonly Accuracy[] };
     expect(links).toMatchObject([{ link: 'uniform:2000us:8000us', contained: 1, chronyUs: null, ofChrony: null }]);

@@ -1,4 +1,4 @@
-/** The calculations of `lockstep bench`: when all members follow a new leader, and the summary of the trials. */
+/** The calculations of `npm run bench`: when all members follow a new leader, and the summary of the trials. */
 
 import { describe, expect, it } from 'vitest';
 import type { Incarnation, NodeId, Term } from '../../../shared/core/protocol.ts';

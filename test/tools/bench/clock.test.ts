@@ -1,4 +1,4 @@
-/** The accuracy that `lockstep bench clock` computes from clock segments, for an example with a known result. */
+/** The accuracy that `npm run bench -- clock` computes from clock segments, for an example with a known result. */
 import { expect, it } from 'vitest';
 import type { TrueTime } from '../../../shared/core/time.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';

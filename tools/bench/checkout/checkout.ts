@@ -1,6 +1,6 @@
 /**
  * A checkout of Lockstep that is measured from outside, through its command line. The checkout may be of an older
- * commit, so the measurements use only released commands, options and JSON keys.
+ * release, so the measurements use only released commands, options and JSON keys.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
@@ -60,36 +60,16 @@ const systemVariable =
 export const systemEnvironment = (env: NodeJS.ProcessEnv = process.env): NodeJS.ProcessEnv =>
   Object.fromEntries(Object.entries(env).filter(([name]) => systemVariable.test(name)));
 
-export interface CommandOptions {
-  /** The program and arguments that start `lockstep`. Default: the Node of this process, and the entry file. */
-  readonly launcher?: readonly [string, ...string[]];
-  readonly env?: Readonly<Record<string, string>>;
-}
+/** Starts Node in the checkout. The first argument is usually the checkout's `entry`. */
+export const startNode = ({ folder }: Checkout, args: readonly string[]): Child =>
+  startChild(process.execPath, args, { cwd: folder, env: systemEnvironment() });
 
-export function startCommand(
-  { folder, entry }: Checkout,
-  args: readonly string[],
-  { launcher, env }: CommandOptions = {},
-): Child {
-  const [program, ...launcherArgs] = launcher ?? [process.execPath, entry];
-  return startChild(program, [...launcherArgs, ...args], { cwd: folder, env: { ...systemEnvironment(), ...env } });
-}
-
-export const commandFailure = ({ folder }: Checkout, args: readonly string[], result: ChildResult): Failure =>
-  new Failure(`lockstep ${args.join(' ')} failed in ${folder}: ${explainExit(result)}`);
+export const commandFailure = ({ folder }: Checkout, name: string, result: ChildResult): Failure =>
+  new Failure(`${name} failed in ${folder}: ${explainExit(result)}`);
 
 /** Throws if the command fails, because the figure of a failed command means nothing. */
-export async function runCommand(checkout: Checkout, args: readonly string[]): Promise<ChildResult> {
-  const result = await startCommand(checkout, args).result;
-  if (result.code !== 0) throw commandFailure(checkout, args, result);
+export async function waitForSuccess(checkout: Checkout, name: string, child: Child): Promise<ChildResult> {
+  const result = await child.result;
+  if (result.code !== 0) throw commandFailure(checkout, name, result);
   return result;
-}
-
-/** Runs the command with `--json`, and returns the keys that `schema` names. */
-export async function runJsonCommand<T>(checkout: Checkout, args: readonly string[], schema: z.ZodType<T>): Promise<T> {
-  const { stdout } = await runCommand(checkout, [...args, '--json']);
-  const parsed = schema.safeParse(parseJson(stdout));
-  if (!parsed.success)
-    throw new Failure(`lockstep ${args.join(' ')} --json printed an unknown format in ${checkout.folder}`);
-  return parsed.data;
 }

@@ -2,58 +2,53 @@
  * Measures the wall time of the commands that use all cores, and checks that their output does not depend on the number
  * of cores.
  */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { Failure } from '../../../services/common/cli/failure.ts';
-import { runCommand } from './checkout.ts';
-import type { Measurement } from './measurement.ts';
+import { type Checkout, startNode, waitForSuccess } from './checkout.ts';
+import type { Measuring } from './figures.ts';
 
-interface Workload {
-  readonly name: string;
-  readonly args: string;
-  readonly quickArgs: string;
+export interface CoresPlan {
+  readonly runs: number;
+  readonly quick?: boolean;
 }
 
-const workloads: readonly Workload[] = [
-  { name: 'mutants', args: '', quickArgs: '--of ledger' },
+const workloads = [
+  { name: 'mutants', full: [], quick: ['--of', 'ledger'] },
   {
     name: 'compare',
-    args: '--election bully,ring,chang-roberts,hirschberg-sinclair --for 20min',
-    quickArgs: '--election bully,ring',
+    full: ['--election', 'bully,ring,chang-roberts,hirschberg-sinclair', '--for', '20min'],
+    quick: ['--election', 'bully,ring'],
   },
-  { name: 'simulate', args: '--mutex ricart-agrawala --runs 1000', quickArgs: '--mutex ricart-agrawala --runs 2' },
-];
+  {
+    name: 'simulate',
+    full: ['--mutex', 'ricart-agrawala', '--runs', '1000'],
+    quick: ['--mutex', 'ricart-agrawala', '--runs', '2'],
+  },
+] as const;
 
-const oneCoreArgs = ['--jobs', '1'];
-const onOneCore = (name: string): string => `${name}, one core`;
+const variants = { 'all cores': [], 'one core': ['--jobs', '1'] } as const;
 
-export const cores: Measurement = {
-  title: 'wall time of the commands that use all cores',
-  rounds: 2,
-  quotients: workloads.map(({ name }) => ({
-    name: `${name}, one core / all cores`,
-    numerator: onOneCore(name),
-    denominator: name,
-  })),
-  async measure({ turns, quick, note }) {
-    for (const { name, args: fullArgs, quickArgs } of workloads) {
-      const args = `${name} ${quick ? quickArgs : fullArgs}`.trim().split(' ');
-      const outputs = new Set<string>();
-      for (const { side, checkout, show, record } of turns()) {
-        const variants = [
-          { figure: name, args },
-          ...(side === 'this' ? [{ figure: onOneCore(name), args: [...args, ...oneCoreArgs] }] : []),
-        ];
-        for (const variant of variants) {
-          show(variant.figure);
-          const { seconds, stdout } = await runCommand(checkout, variant.args);
-          record(variant.figure, 's', seconds);
-          if (side === 'this') outputs.add(stdout);
-        }
+/** Before 0.16.0, `mutants` was a command of `lockstep`. */
+function findCommand({ folder, entry }: Checkout, name: string): readonly string[] {
+  const tool = join(folder, 'tools', name, 'main.ts');
+  return existsSync(tool) ? [tool] : [entry, name];
+}
+
+export async function measureCores({ checkout, show, record }: Measuring, { runs, quick }: CoresPlan): Promise<void> {
+  for (const workload of workloads) {
+    const { name } = workload;
+    const args = [...findCommand(checkout, name), ...(quick ? workload.quick : workload.full)];
+    const outputs = new Set<string>();
+    for (let run = 1; run <= runs; run++) {
+      for (const [cores, jobs] of Object.entries(variants)) {
+        show(`${name}, ${cores}`);
+        const { seconds, stdout } = await waitForSuccess(checkout, name, startNode(checkout, [...args, ...jobs]));
+        record(`${name}, ${cores}`, 's', seconds);
+        outputs.add(stdout);
       }
-      if (outputs.size > 1)
-        throw new Failure(
-          `lockstep ${args.join(' ')} did not print the same bytes in every run, on one core and on all cores`,
-        );
-      note(`same bytes on one core and on all cores: lockstep ${args.join(' ')}`);
     }
-  },
-};
+    if (outputs.size > 1)
+      throw new Failure(`${name} did not print the same bytes in every run, on one core and on all cores`);
+  }
+}

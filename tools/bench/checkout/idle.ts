@@ -1,12 +1,11 @@
 /**
  * Measures the CPU use of an idle Compose cluster that nobody watches. The cluster runs as shipped, with Prometheus and
- * the health checks, but without Grafana. The two clusters run one after the other, because each would change the CPU
- * time of the other.
+ * the health checks, but without Grafana.
  */
 
 import { devNull } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Failure } from '../../../services/common/cli/failure.ts';
+import { cannotStart, Failure } from '../../../services/common/cli/failure.ts';
 import { runDocker } from '../../../services/common/docker/docker.ts';
 import { isLinux } from '../../../services/common/platform.ts';
 import { type ConsoleEndpoint, fetchUncheckedState } from '../../../services/lab/client/console-client.ts';
@@ -16,36 +15,27 @@ import { findFreePort, loopback } from '../../../services/launcher/ports.ts';
 import type { StateView } from '../../../shared/monitor/frames/live-frames.ts';
 import { readCpuSeconds } from './cgroup.ts';
 import { systemEnvironment } from './checkout.ts';
-import { type Measurement, type MeasurementContext, type Turn, Unmeasurable } from './measurement.ts';
+import type { Measuring } from './figures.ts';
 
-/** Each container's health check runs once in this time. */
-const sampleSeconds = 30;
-/** The time between the settling of the clocks and the first sample, in which Node still compiles code. */
-const warmUpSeconds = 20;
-const quickSampleSeconds = 3;
-const settledSpreadUs = 5_000;
+export interface IdlePlan {
+  readonly samples: number;
+  /** The length of a sample. */
+  readonly seconds: number;
+  /** The seconds between the start of the cluster and the first sample. */
+  readonly settle: number;
+}
+
 const stateTimeoutMs = 240_000;
 
-export const idle: Measurement = {
-  title: 'CPU use of a Compose cluster that nobody watches',
-  rounds: 2,
-  findObstacle() {
-    if (!isLinux) return 'the CPU time of containers can be read only on Linux';
-    if (!runDocker(['info']).ok) return 'no Docker engine answers';
-    return runDocker(['compose', 'version']).ok ? undefined : 'Docker Compose v2 is not installed';
-  },
-  async measure(context) {
-    for (const turn of context.turns(1)) await measureCluster(turn, context);
-  },
-};
-
-async function measureCluster(turn: Turn, { rounds, quick, note }: MeasurementContext): Promise<void> {
-  const tag = `bench-${process.pid}-${turn.side}`;
+export async function measureIdle({ checkout, show, record }: Measuring, plan: IdlePlan): Promise<void> {
+  if (!isLinux) throw cannotStart('the CPU time of containers can be read only on Linux');
+  if (!runDocker(['info']).ok) throw cannotStart('no Docker engine answers');
+  const tag = `bench-${process.pid}`;
   const port = await findFreePort();
   const endpoint = { consoleUrl: `http://${loopback}:${port}` };
   const project = createTemporaryProject({
     name: `lockstep-${tag}`,
-    folder: turn.checkout.folder,
+    folder: checkout.folder,
     // An .env file in the checkout would change the shipped settings.
     options: ['--env-file', devNull],
     env: {
@@ -57,33 +47,31 @@ async function measureCluster(turn: Turn, { rounds, quick, note }: MeasurementCo
     image: `lockstep/node:${tag}`,
   });
   try {
-    turn.show('building the image and starting the containers');
+    show('building the image and starting the containers');
     await project.compose('up', '--detach', '--build', '--scale', 'grafana=0');
-    turn.show('waiting for the clocks to settle');
-    const state = await waitForState('the clocks did not settle', endpoint, isSettled);
+    show('waiting for a leader');
+    const state = await waitForState('the cluster did not start', endpoint, hasStarted);
     const containers = await listRunning(project);
     if (containers.every(({ id, pid }) => readCpuSeconds(id, pid) === undefined))
-      throw new Unmeasurable(
+      throw cannotStart(
         'the cgroups of the containers cannot be read; the Docker engine may run in a virtual machine or on another host',
       );
-    if (!quick) await sleep(warmUpSeconds * 1_000);
-    for (let round = 1; round <= rounds; round++) {
-      turn.show(`sample ${round} of ${rounds}`);
-      const percents = await sampleCpu(containers, quick ? quickSampleSeconds : sampleSeconds);
-      for (const [name, percent] of groupCpu(percents, state)) turn.record(name, '% of a core', percent);
+    await sleep(plan.settle * 1_000);
+    for (let sample = 1; sample <= plan.samples; sample++) {
+      show(`sample ${sample} of ${plan.samples}`);
+      const percents = await sampleCpu(containers, plan.seconds);
+      for (const [name, percent] of groupCpu(percents, state)) record(name, '% of a core', percent);
     }
     const { term } = await waitForState('the console did not answer', endpoint, () => true);
     if (term !== state.term)
-      note(
-        `the cluster of the checkout "${turn.side}" held an election, so its figures may be too high; is the machine busy?`,
-      );
+      console.error('The cluster held an election, so its figures may be too high. Is the machine busy?');
   } finally {
     project.remove();
   }
 }
 
-const isSettled = ({ leader, nodes, spreadUs }: StateView): boolean =>
-  leader !== null && nodes.every(({ up }) => up) && spreadUs !== null && spreadUs < settledSpreadUs;
+const hasStarted = ({ leader, nodes, spreadUs }: StateView): boolean =>
+  leader !== null && nodes.every(({ up }) => up) && spreadUs !== null;
 
 function waitForState(
   failureMessage: string,

@@ -1,7 +1,4 @@
-/**
- * `lockstep bench`: measures failover, locks and clocks on real processes, and compares them with other systems. It
- * also measures the speed of the simulator.
- */
+/** The subcommands of `npm run bench --`. Those for failover, locks and the simulator are defined here. */
 
 import { randomInt } from 'node:crypto';
 import { type Command, Option } from 'commander';
@@ -15,20 +12,25 @@ import { runSimulatorBench, type SimulatorFigures, warmUpClusters } from '../sim
 import { type LeaderFault, leaderFaults } from '../subject.ts';
 import { formatFailoverTable } from '../summary.ts';
 import { registerCheckBench } from './check.ts';
+import { registerCheckoutBenches } from './checkout.ts';
 import { registerClockBench } from './clock.ts';
+import { registerClockRecoveryBench } from './clock-recovery.ts';
 import { formatMachine } from './machine.ts';
+import { registerPageBench } from './page.ts';
 import { runBenchmark } from './run-benchmark.ts';
+import { registerSoakBench } from './soak.ts';
 
 const examples = `
 Examples:
-  npx lockstep bench failover
-  npx lockstep bench failover --trials 3 --fault pause --with none
-  npx lockstep bench failover --on docker
-  npx lockstep bench mutex
-  npx lockstep bench clock
-  npx lockstep bench simulator
-  npx lockstep bench check bully -- python3 bully.py
-  npx lockstep bench failover --json
+  npm run bench -- failover
+  npm run bench -- failover --trials 3 --fault pause --with none
+  npm run bench -- failover --on docker
+  npm run bench -- mutex
+  npm run bench -- clock
+  npm run bench -- simulator
+  npm run bench -- check bully -- python3 bully.py
+  npm run bench -- startup --checkout ../before
+  npm run -s bench -- failover --json
 `;
 
 interface Flags {
@@ -44,11 +46,8 @@ interface Flags {
 const createBaselineOption = (): Option =>
   new Option('--with <system>', 'system to compare with, if it is installed').choices(['etcd', 'none']).default('etcd');
 
-export function registerBench(program: Command): void {
-  const bench = program
-    .command('bench')
-    .description('benchmark failover, locks, clocks, the simulator or `check`, or compare two checkouts')
-    .addHelpText('before', examples);
+export function registerBench(bench: Command): void {
+  bench.description('measure the speed, accuracy, CPU use or memory of Lockstep').addHelpText('before', examples);
   bench
     .command('failover')
     .description(
@@ -87,6 +86,7 @@ export function registerBench(program: Command): void {
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchMutex);
   registerClockBench(bench);
+  registerClockRecoveryBench(bench);
   registerCheckBench(bench);
   bench
     .command('simulator')
@@ -101,6 +101,9 @@ export function registerBench(program: Command): void {
     )
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchSimulator);
+  registerCheckoutBenches(bench);
+  registerPageBench(bench);
+  registerSoakBench(bench);
 }
 
 async function benchSimulator({

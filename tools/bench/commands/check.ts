@@ -1,5 +1,5 @@
 /**
- * `lockstep bench check`: measures the time and memory that `lockstep check` needs for a correct program. It can also
+ * `npm run bench -- check`: measures the time and memory that `lockstep check` needs for a correct program. It can also
  * measure how long that command takes to report a program that fails the first stage of its assignment.
  */
 
@@ -27,7 +27,7 @@ export function registerCheckBench(bench: Command): void {
     .usage('<assignment> [options] -- COMMAND...')
     .addHelpText(
       'before',
-      '\nExamples:\n  npx lockstep bench check bully --failing "python3 skeleton/bully.py" -- python3 bully.py\n',
+      '\nExamples:\n  npm run bench -- check bully --failing "python3 skeleton/bully.py" -- python3 bully.py\n',
     )
     .addArgument(new Argument('<assignment>', 'the assignment that the program solves').choices(assignmentNames))
     .argument('<command...>', 'the command of a program that passes')

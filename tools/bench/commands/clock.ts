@@ -1,4 +1,4 @@
-/** `lockstep bench clock`: measures the error of synchronised clocks, compared with chronyd. */
+/** `npm run bench -- clock`: measures the error of synchronised clocks, compared with chronyd. */
 
 import { randomInt } from 'node:crypto';
 import { type Command, Option } from 'commander';
@@ -23,11 +23,11 @@ import { runBenchmark } from './run-benchmark.ts';
 
 const examples = `
 Examples:
-  npx lockstep bench clock
-  npx lockstep bench clock --link uniform:5ms:15ms --runs 1
-  npx lockstep bench clock --link none --link asymmetric --per-second 1
-  npx lockstep bench clock --clock berkeley --link none --link uniform:5ms:15ms
-  npx lockstep bench clock --discipline offset --with none
+  npm run bench -- clock
+  npm run bench -- clock --link uniform:5ms:15ms --runs 1
+  npm run bench -- clock --link none --link asymmetric --per-second 1
+  npm run bench -- clock --clock berkeley --link none --link uniform:5ms:15ms
+  npm run bench -- clock --discipline offset --with none
 `;
 
 interface Flags {

@@ -113,7 +113,7 @@ export function registerSearch(program: Command): void {
       "each member's quorum in Maekawa's lock, including the member itself (default: a grid)",
       parseQuorumsOption,
     )
-    .option('--mutant <name>', 'check a lock with one of its deliberate bugs; `lockstep mutants` lists them')
+    .option('--mutant <name>', 'check a lock with one of its deliberate bugs; an unknown name lists them')
     .option('--unfenced', 'the ledger accepts every write, without checking fencing tokens')
     .addOption(
       new Option('--mode <mode>', 'classic is the textbook Bully election; safe needs a majority')

@@ -19,11 +19,17 @@ export interface Finished {
   readonly err: string;
 }
 
-export function spawnLockstep(args: readonly string[], env: Readonly<Record<string, string>>): ChildProcess {
+export const spawnLockstep = (args: readonly string[], env: Readonly<Record<string, string>>): ChildProcess =>
+  spawnNode([script, ...args], env);
+
+/** The file that `npm run bench` or `npm run mutants` starts. */
+export const toolPath = (name: 'bench' | 'mutants'): string => join(root, 'tools', name, 'main.ts');
+
+export function spawnNode(args: readonly string[], env: Readonly<Record<string, string>> = {}): ChildProcess {
   // The variables of the test runner must not reach the command line.
   const { NODE_OPTIONS: _, MODE: __, VITEST: ___, ...inherited } = process.env;
   const NODE_COMPILE_CACHE = join(privateFolder(), 'compiled');
-  return spawn(process.execPath, [script, ...args], {
+  return spawn(process.execPath, args, {
     cwd: root,
     env: { NODE_COMPILE_CACHE, ...inherited, ...env },
     stdio: ['ignore', 'pipe', 'pipe'],

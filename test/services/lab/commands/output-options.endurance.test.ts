@@ -79,14 +79,7 @@ const derivedFiles = {
   ],
 };
 
-const inputs = [
-  'bench against folder',
-  'check --input',
-  'exercise --source',
-  'grade folder',
-  'sockets file',
-  'up --settings',
-];
+const inputs = ['check --input', 'exercise --source', 'grade folder', 'sockets file', 'up --settings'];
 
 function listPathOptions(command, prefix = '') {
   const terms = [

@@ -70,9 +70,6 @@ describe('a usage error has exit code 2 and explains the correct usage', () => {
       'lower --runs, --nodes, --entries, --section or --think',
     ],
     [['simulate', '--mutex', 'raymond', '--nodes', '100', '--think', '10h'], 'this experiment is too large'],
-    [['bench', 'failover', '--trials', '0'], 'Give a whole number from 1 to 100.'],
-    [['bench', 'failover', '--with', 'zookeeper'], 'Allowed choices are etcd, none.'],
-    [['bench', 'failover', '--rest', 'long'], 'Give a whole number from 0 to 120.'],
     [['export'], 'choose a format: --report, --offsets, --jsonl, --csv, --shiviz, --tsviz, --mermaid, --svg'],
     [['export', '--shiviz', '--jsonl'], "'--jsonl' cannot be used with option '--shiviz'"],
     [['status', '--wach'], 'Did you mean --watch?'],
@@ -121,8 +118,6 @@ describe('help', () => {
     ['doctor'],
     ['scenarios'],
     ['simulate'],
-    ['bench'],
-    ['bench', 'failover'],
   ])('of "%s" begins with examples', async (...command) => {
     const { code, out } = await lockstep([...command.flat(), '--help']);
     expect(code).toBe(0);
@@ -174,9 +169,6 @@ describe('the lists of commands', () => {
 
 it('help accepts a command in upper case', async () =>
   expect((await lockstep(['help', 'UP'])).out).toContain('Usage: lockstep up'));
-
-it('shows the help of a subcommand', async () =>
-  expect((await lockstep(['help', 'bench', 'clock'])).out).toContain('Usage: lockstep bench clock'));
 
 it('--version prints the version', async () =>
   expect(await lockstep(['--version'])).toMatchObject({ code: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) }));

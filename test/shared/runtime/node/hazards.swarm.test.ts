@@ -2,7 +2,7 @@
  * Runs each hardening of an algorithm twice under the same fault: without it and with it. Without it, the invariant is
  * violated every time and the verdict names the cause. With it, the invariant holds. If no option disables a hardening,
  * a mutation removes it. If no fault explains the resulting violation, the case is a mutant instead
- * (`lockstep mutants`).
+ * (`npm run mutants`).
  */
 
 import { expect, it } from 'vitest';

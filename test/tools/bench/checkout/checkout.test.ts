@@ -3,12 +3,11 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { z } from 'zod';
 import {
   openCheckout,
-  runCommand,
-  runJsonCommand,
+  startNode,
   systemEnvironment,
+  waitForSuccess,
 } from '../../../../tools/bench/checkout/checkout.ts';
 
 function createFolder(files: Record<string, string>): string {
@@ -56,12 +55,10 @@ it("the user's settings of Lockstep, Node and npm do not reach a measured comman
   expect(systemEnvironment({ ...system, ...settings })).toEqual(system);
 });
 
-it('a failed command, or an unknown output, gives no figure', async () => {
-  const entry =
-    "if (process.argv[2] === 'fail') { console.error('no ports'); process.exitCode = 1; } else console.log('{}');";
+it('a failed command gives no figure', async () => {
+  const entry = "console.error('no ports'); process.exitCode = 1;";
   const checkout = openCheckout(createFolder({ ...installed, 'entry.cjs': entry }));
-  await expect(runCommand(checkout, ['fail'])).rejects.toThrow(`lockstep fail failed in ${checkout.folder}: no ports`);
-  await expect(runJsonCommand(checkout, ['bench'], z.object({ events: z.number() }))).rejects.toThrow(
-    'printed an unknown format',
+  await expect(waitForSuccess(checkout, 'up', startNode(checkout, [checkout.entry]))).rejects.toThrow(
+    `up failed in ${checkout.folder}: no ports`,
   );
 });

@@ -2,10 +2,12 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { runLab } from '../../../../../services/lab/program.ts';
 import { registerMutants } from '../../../../../tools/mutants/command.ts';
+import { asScript } from '../../../../../tools/npm-script.ts';
 
 /** Calls the command's signal handler at its first pause, without a real signal. */
 async function interrupt(line: string) {
-  const register = line.startsWith('mutants') ? registerMutants : undefined;
+  const [name, ...args] = line.split(' ');
+  const isScript = name === 'mutants';
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const on = process.on.bind(process);
   vi.spyOn(process, 'on').mockImplementation((event, handler) => {
@@ -16,7 +18,9 @@ async function interrupt(line: string) {
     vi.restoreAllMocks();
     process.exitCode = undefined;
   });
-  await runLab([...line.split(' '), '--json'], { out: expect.fail, err: expect.fail }, {}, register);
+  const writers = { out: expect.fail, err: expect.fail };
+  if (isScript) await runLab([...args, '--json'], writers, {}, asScript(name, registerMutants));
+  else await runLab([name, ...args, '--json'], writers, {});
   return { code: process.exitCode, json: JSON.parse(log.mock.calls.join()) };
 }
 

@@ -1,0 +1,83 @@
+/** The benchmarks `idle`, `startup`, `memory` and `cores`, which measure a checkout through its command line. */
+import type { Command } from 'commander';
+import { integerIn } from '../../../services/common/cli/options.ts';
+import { packageFolder } from '../../../services/common/package.ts';
+import { openCheckout } from '../checkout/checkout.ts';
+import { measureCores } from '../checkout/cores.ts';
+import { addSample, type Figure, formatFigures, type Measuring } from '../checkout/figures.ts';
+import { measureIdle } from '../checkout/idle.ts';
+import { measureMemory } from '../checkout/long-runs.ts';
+import { measureStartup } from '../checkout/startup.ts';
+import { formatMachine } from './machine.ts';
+import { runBenchmark } from './run-benchmark.ts';
+
+interface Flags {
+  readonly checkout?: string;
+  readonly json?: boolean;
+}
+
+type Measure<Plan> = (measuring: Measuring, plan: Plan) => Promise<void>;
+
+export function registerCheckoutBenches(bench: Command): void {
+  addBench(bench, 'idle', 'the CPU use of a Compose cluster that nobody watches', measureIdle)
+    .option('--samples <n>', 'number of samples', integerIn(1, 100), 2)
+    .option('--seconds <n>', 'length of a sample; each health check runs once in 30 s', integerIn(1, 3_600), 30)
+    .option('--settle <seconds>', 'time before the first sample, in which Node compiles code', integerIn(0, 600), 20);
+  addBench(bench, 'startup', 'the wall time of --version, help and status, through npx', measureStartup).option(
+    '--runs <n>',
+    'runs per command',
+    integerIn(1, 100),
+    5,
+  );
+  addBench(bench, 'memory', 'the peak memory of a simulated run and of its replay', measureMemory).option(
+    '--seconds <n>',
+    'simulated time; a second run is ten times as long',
+    integerIn(6, 6_000),
+    600,
+  );
+  addBench(bench, 'cores', 'the wall time of mutants, compare and simulate, on all cores and on one', measureCores)
+    .option('--runs <n>', 'runs per command and number of cores', integerIn(1, 100), 2)
+    .option('--quick', 'use the smallest sizes, only to test that the measurement works');
+}
+
+function addBench<Plan>(bench: Command, name: string, subject: string, measure: Measure<Plan>): Command {
+  const examples = `
+Examples:
+  npm run bench -- ${name}
+  npm run bench -- ${name} --checkout ../before
+  npm run -s bench -- ${name} --json
+`;
+  return bench
+    .command(name)
+    .description(`measure ${subject}`)
+    .addHelpText('before', examples)
+    .option('--checkout <folder>', 'a checkout of Lockstep, with its dependencies installed (default: this one)')
+    .option('--json', 'print one JSON object, and nothing else')
+    .action((flags: Flags & Plan) => benchCheckout(subject, measure, flags));
+}
+
+async function benchCheckout<Plan>(subject: string, measure: Measure<Plan>, flags: Flags & Plan): Promise<void> {
+  const { checkout: path = packageFolder, json, ...plan } = flags;
+  const checkout = openCheckout(path);
+  const { folder, commit } = checkout;
+  await runBenchmark<readonly Figure[]>({
+    json,
+    empty: [],
+    async measure({ show, update }) {
+      let figures: readonly Figure[] = [];
+      function record(name: string, unit: string, sample: number): void {
+        figures = addSample(figures, name, unit, sample);
+        update(figures);
+      }
+      await measure({ checkout, show, record }, flags);
+      return figures;
+    },
+    toJson: (figures) => ({ checkout: { folder, commit }, ...plan, figures }),
+    toLines: (figures) => [
+      `Measured: ${subject}`,
+      `${commit === null ? folder : `${folder}, commit ${commit}`}; ${formatMachine()}`,
+      '',
+      ...formatFigures(figures),
+    ],
+  });
+}
