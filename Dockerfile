@@ -22,7 +22,7 @@ COPY docs ./docs
 RUN node --run build:page && find dist ! -perm -044 -exec chmod a+rX {} +
 
 FROM tools AS programs
-RUN node --run build:programs
+RUN node tools/build/programs.ts
 COPY grafana ./grafana
 RUN node tools/build/prometheus-config.ts grafana/prometheus && chmod -R a+rX grafana
 

@@ -53,7 +53,7 @@ jobs:
       - run: npx --no lockstep check bully python3 bully/bully.py
       - name: Two socket programs exchange their times
         shell: bash
-        run: npm run test:integration -- test/services/sockets/exchange.integration.test.ts
+        run: npm run test:suite -- integration test/services/sockets/exchange.integration.test.ts
       # This clone has only the packages of a first start. The cluster ends with the job.
       - name: npm start serves the web UI
         shell: bash

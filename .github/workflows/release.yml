@@ -37,7 +37,7 @@ jobs:
           node-version: 26
           package-manager-cache: false
       - run: npm ci
-      - run: npm run test:e2e -- test/deploy/release.long.e2e.test.ts
+      - run: npm run test:suite -- e2e test/deploy/release.long.e2e.test.ts
       - run: bash .ci/release image
       - name: Upload the image
         env:

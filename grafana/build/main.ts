@@ -1,5 +1,5 @@
 /**
- * `npm run dashboards`: writes the dashboards to Grafana's provisioning folder. The files are committed; do not edit
+ * `npm run generate`: writes the dashboards to Grafana's provisioning folder. The files are committed; do not edit
  * them by hand.
  */
 import { writeFileSync } from 'node:fs';

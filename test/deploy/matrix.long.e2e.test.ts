@@ -1,7 +1,7 @@
 /**
  * Container faults, in the phases in which they matter. Afterwards the highest member leads, all clocks are
  * synchronised, the lock is free, and there is no bug. One run has every fault and every phase, and pairs them
- * differently each day. `npm run test:matrix` runs every combination. All tests share one cluster.
+ * differently each day. `npm run test:suite -- matrix` runs every combination. All tests share one cluster.
  */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';

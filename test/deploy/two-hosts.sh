@@ -2,7 +2,7 @@
 # Two Docker engines on one machine, each in a network namespace of its own, joined as a Swarm: the stack comes up, its clocks synchronise,
 # and while the leader's host is cut off, the other nodes elect a new leader.
 #
-#   npm run test:two-hosts
+#   npm run test:suite -- two-hosts
 #
 # It needs Linux, root or sudo without a password, dockerd, ip, and a running engine to build the image. LOCKSTEP_IMAGE names an
 # image to use instead of building one.

@@ -19,13 +19,21 @@ it('the parts name only scripts and files that exist', () => {
   expect(commands.flat().filter((arg) => arg.startsWith('test/') && !existsSync(join(root, arg)))).toEqual([]);
 });
 
+it('the parts and .ci/run name only suites that exist', () => {
+  const { stderr } = spawnSync(process.execPath, [join(root, 'tools/suites/run-suite.ts')], { encoding: 'utf8' });
+  const known = /test:suite -- (\S+)/.exec(stderr)[1].split('|');
+  const inParts = parts.flatMap((part) => part.commands).filter(([script]) => script === 'test:suite');
+  const named = [...inParts.map(([, suite]) => suite), ...read('.ci/run').match(/(?<=test:suite )\w+/g)];
+  expect(named.filter((suite) => !known.includes(suite))).toEqual([]);
+});
+
 it('each input of a part is in the repository', () => {
   const isUnknown = (path) => execFileSync('git', ['ls-files', '--', path], { cwd: root }).length === 0;
   expect(parts.flatMap(({ inputs = [] }) => inputs).filter(isUnknown)).toEqual([]);
 });
 
 describe('test:long in a small repository', () => {
-  const [first, second] = parts.find(({ name }) => name === 'simulations').commands[0].slice(1);
+  const [first, second] = parts.find(({ name }) => name === 'simulations').commands[0].slice(2);
 
   function createRepository(endurance, files) {
     const cwd = mkdtempSync(join(tmpdir(), 'lockstep-long-'));
@@ -34,7 +42,13 @@ describe('test:long in a small repository', () => {
       mkdirSync(dirname(join(cwd, path)), { recursive: true });
       writeFileSync(join(cwd, path), text);
     };
-    write('package.json', JSON.stringify({ scripts: { 'test:endurance': endurance, 'test:fuzz': 'echo' } }));
+    write('package.json', JSON.stringify({ scripts: { 'test:suite': 'node suite.cjs' } }));
+    write(
+      'suite.cjs',
+      `const [suite, ...args] = process.argv.slice(2);
+      const endurance = [...${JSON.stringify(endurance)}, ...args];
+      if (suite === 'endurance') require('node:child_process').execFileSync(process.execPath, endurance);`,
+    );
     write('.gitignore', 'node_modules');
     for (const [path, text] of Object.entries(files)) write(path, text);
     for (const line of ['init', 'add .', '-c user.name=a -c user.email=a@b commit --no-gpg-sign -m first'])
@@ -43,7 +57,7 @@ describe('test:long in a small repository', () => {
       const words = [runner, 'simulations', 'fuzz', ...args];
       const { status, stdout } = spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
       const commands = stdout.match(/^=== npm run .*/gm)?.join() ?? '';
-      return { status, ran: [first, second, 'test:fuzz'].filter((word) => commands.includes(word)) };
+      return { status, ran: [first, second, 'fuzz'].filter((word) => commands.includes(word)) };
     };
     return { cwd, write, run };
   }
@@ -51,7 +65,7 @@ describe('test:long in a small repository', () => {
   it.skipIf(isWindows)(
     'leaves out a part whose inputs and tests are those of the newest release, unless it is named',
     () => {
-      const { cwd, write } = createRepository('echo', { 'kubernetes/old.yaml': '', 'bin/npm': '#!/bin/sh' });
+      const { cwd, write } = createRepository([], { 'kubernetes/old.yaml': '', 'bin/npm': '#!/bin/sh' });
       chmodSync(join(cwd, 'bin/npm'), 0o755);
       execFileSync('git', ['tag', '--no-sign', newestRelease.commit], { cwd });
       function run(...names) {
@@ -68,7 +82,7 @@ describe('test:long in a small repository', () => {
       expect(run('windows')).toEqual({ ran: ['windows'], leftOut: null });
 
       write('kubernetes/old.yaml', 'changed');
-      write('services/lab/new.cjs', '');
+      write('services/installer/new.cjs', '');
       write('test/services/web/memory.long.browser.test.ts', '');
       expect(run().ran).toEqual([...regular, 'kubernetes', 'windows', 'page-memory'].toSorted());
     },
@@ -76,7 +90,7 @@ describe('test:long in a small repository', () => {
 
   it('--continue leaves out what has passed, but not after a change or an error outside the tests', () => {
     const reporter = 'tools/suites/long/pass-reporter.ts';
-    const { write, run } = createRepository(`node "${join(root, 'node_modules/vitest/vitest.mjs')}" run --globals`, {
+    const { write, run } = createRepository([join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--globals'], {
       [reporter]: read(reporter),
       [first]: "it('passes', () => {});",
       [second]: "it('fails', () => expect.fail());",
@@ -84,7 +98,7 @@ describe('test:long in a small repository', () => {
     expect(run().status).toBe(1);
     expect(run('--continue')).toEqual({ status: 1, ran: [second] });
     write(second, "it('passes', () => new Promise((end) => { Promise.reject(new Error()); setTimeout(end); }));");
-    expect(run('--continue')).toEqual({ status: 1, ran: [first, second, 'test:fuzz'] });
+    expect(run('--continue')).toEqual({ status: 1, ran: [first, second, 'fuzz'] });
     expect(run('--continue')).toEqual({ status: 1, ran: [first, second] });
   });
 });
@@ -102,7 +116,7 @@ describe('test:long', () => {
   it('runs the named parts alone, continues after a failure, and prints the result and time of each', () => {
     const cwd = mkdtempSync(join(tmpdir(), 'lockstep-long-'));
     onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
-    const fakes = { 'test:mutation': 'node -e "process.exit(1)" --', 'test:swarm': 'echo', 'test:e2e': 'echo' };
+    const fakes = { 'test:mutation': 'node -e "process.exit(1)" --', 'test:swarm': 'echo', 'test:suite': 'echo' };
     writeFileSync(join(cwd, 'package.json'), JSON.stringify({ scripts: fakes }));
     const args = [runner, 'matrix', 'swarm', 'mutation'];
     const env = { ...process.env, SEED_DATE: '2027-01-31' };
@@ -117,7 +131,7 @@ describe('test:long', () => {
   });
 
   it('runs no browser beside another part', () => {
-    const usesBrowser = ({ commands }) => commands.some(([script]) => /^test:(?:browser|engines)$/.test(script));
+    const usesBrowser = ({ commands }) => commands.some(([, suite]) => suite === 'browser' || suite === 'engines');
     expect(new Set(parts.filter(usesBrowser).map(({ load }) => load))).toEqual(new Set(['alone']));
   });
 

@@ -29,7 +29,7 @@ const isDependency = realpathSync(process.env.npm_config_local_prefix ?? root) !
 if (isDependency || !process.argv.includes('--if-dependency')) {
   removePath(join(root, 'dist', 'docker'));
   run('vite build services/web --logLevel warn');
-  run('npm run -s build:programs');
+  run('node tools/build/programs.ts');
   for (const path of dockerFiles) cpSync(join(root, path), join(root, 'dist', 'docker', path), { recursive: true });
   run('node tools/build/docs.ts dist/docker/docs');
 }

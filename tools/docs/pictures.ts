@@ -12,6 +12,7 @@ import { startChromium } from '../../test/helpers/browser/chromium.ts';
 import { type Lab, startLab } from '../../test/helpers/browser/lab.ts';
 import { showView } from '../../test/helpers/browser/navigation.ts';
 import { serveSite } from '../../test/helpers/browser/site.ts';
+import { buildWebUi } from '../web-builds.ts';
 
 const [folder, only] = process.argv.slice(2);
 const inDocs = ['overview', 'clocks'];
@@ -19,6 +20,7 @@ const laptop = { width: 1366, height: 768 };
 const screens = [{ width: 1920, height: 1080 }, laptop];
 const phones = [{ width: 390, height: 844 }];
 
+buildWebUi();
 const browser = await startChromium();
 const page = await browser.newPage({ viewport: laptop, colorScheme: 'light' });
 page.setDefaultTimeout(60_000);

@@ -1,5 +1,5 @@
 /**
- * `npm run test:fuzz -- --seconds 600 --members 5 --seed 7` fuzzes a cluster for that long, and exits with 1 if the
+ * `npm run test:suite -- fuzz --seconds 600 --members 5 --seed 7` fuzzes a cluster for that long, and exits with 1 if the
  * cluster fails. `--frames 20000` sets a number of frames instead of a time.
  */
 import { parseArgs } from 'node:util';

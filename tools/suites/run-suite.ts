@@ -1,31 +1,30 @@
 /**
- * Starts a suite that needs more than npm: `node tools/suites/run-suite.ts SUITE`. It first reports any missing tool and how to get
- * it, because a silently skipped suite looks like one that passed.
+ * `npm run test:suite -- NAME`: runs one suite. It first reports any missing tool and how to get it, because a silently
+ * skipped suite looks like one that passed.
  */
 import { spawnSync } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { defaultBase } from '../../services/grader/grade/container/image.ts';
 import { isExecutable, missingPrograms } from '../../test/helpers/engines/programs.ts';
 import { findWindowsRunner } from '../../test/helpers/windows/runner.ts';
+import { buildWebUi } from '../web-builds.ts';
 
 interface Suite {
   /** One sentence for each missing tool. Empty if the suite can run. */
-  missing(): readonly string[];
-  /** The build commands to run first. Each starts with a program in node_modules/.bin. */
-  readonly prepare: readonly (readonly string[])[];
-  /** For a suite that is part of another: the vitest project, followed by the files. */
-  readonly part?: readonly string[];
+  missing?(): readonly string[];
+  prepare?(): void;
+  /** By default, vitest runs the project that has the suite's name. */
+  readonly command?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
 }
 
-const webBuilds = [[], ['--mode', 'site']].map((mode) => [
-  'vite',
-  'build',
-  'services/web',
-  ...mode,
-  '--logLevel',
-  'warn',
-]);
+const vitest = (project: string, ...files: string[]): readonly string[] => [
+  'vitest',
+  'run',
+  '--project',
+  project,
+  ...files,
+];
 
 const missingChromium = (): readonly string[] =>
   findChromium() === undefined
@@ -33,27 +32,27 @@ const missingChromium = (): readonly string[] =>
     : [];
 
 const suites: Readonly<Record<string, Suite>> = {
-  browser: { missing: missingChromium, prepare: webBuilds },
-  engines: { missing: missingPrograms, prepare: webBuilds },
+  slow: {},
+  integration: {},
+  endurance: {},
+  browser: { missing: missingChromium, prepare: buildWebUi },
+  engines: { missing: missingPrograms, prepare: buildWebUi },
   e2e: {
     missing() {
       const missing = missingForContainers();
       return missing.length > 0 ? missing : provideGraderBase();
     },
-    prepare: [],
   },
   matrix: {
     missing: missingForContainers,
-    prepare: [],
-    part: ['e2e', 'test/deploy/matrix.long.e2e.test.ts'],
+    command: vitest('e2e', 'test/deploy/matrix.long.e2e.test.ts'),
     env: { MATRIX: 'all' },
   },
   package: {
     missing: () => [...missingForContainers(), ...missingChromium()],
-    prepare: [],
-    part: ['endurance', 'test/deploy/installed.endurance.test.ts'],
+    command: vitest('endurance', 'test/deploy/installed.endurance.test.ts'),
   },
-  kubernetes: { missing: missingForKubernetes, prepare: [] },
+  kubernetes: { missing: missingForKubernetes },
   windows: {
     missing: () =>
       findWindowsRunner() === undefined
@@ -61,8 +60,10 @@ const suites: Readonly<Record<string, Suite>> = {
             'Windows, or in WINDOWS_RUNNER the path of a script that runs its arguments under Wine, with Node, npm and Python.',
           ]
         : [],
-    prepare: [],
   },
+  fuzz: { command: ['node', 'tools/suites/fuzz.ts'] },
+  'two-hosts': { command: ['bash', 'test/deploy/two-hosts.sh'] },
+  workflows: { command: ['bash', 'tools/suites/long/lint-workflows.sh'] },
 };
 
 /** The path of Chromium: the value of CHROMIUM if that is set, and otherwise the first match on the path. */
@@ -120,7 +121,7 @@ function outputOf(program: string, args: readonly string[]): string | undefined 
   return status === 0 && stdout.trim() !== '' ? stdout.trim() : undefined;
 }
 
-/** Runs a program from node_modules/.bin, which `npm run` has put on the path. Returns whether it succeeded. */
+/** Runs a program. `npm run` has put node_modules/.bin on the path. Returns whether it succeeded. */
 function run([program = '', ...args]: readonly string[]): boolean {
   const CHROMIUM = findChromium();
   const env = { ...process.env, ...suite?.env, ...(CHROMIUM === undefined ? {} : { CHROMIUM }) };
@@ -132,12 +133,13 @@ function run([program = '', ...args]: readonly string[]): boolean {
 const [name = '', ...rest] = process.argv.slice(2);
 const suite = suites[name];
 if (suite === undefined) {
-  console.error(`usage: node tools/suites/run-suite.ts ${Object.keys(suites).join('|')} [vitest options]`);
+  console.error(`usage: npm run test:suite -- ${Object.keys(suites).join('|')} [files and options]`);
   process.exit(2);
 }
-const missing = suite.missing();
+const missing = suite.missing?.() ?? [];
 if (missing.length > 0) {
   console.error([`The suite "${name}" cannot run here. It needs:`, ...missing.map((what) => `  - ${what}`)].join('\n'));
   process.exit(1);
 }
-process.exit([...suite.prepare, ['vitest', 'run', '--project', ...(suite.part ?? [name]), ...rest]].every(run) ? 0 : 1);
+suite.prepare?.();
+process.exit(run([...(suite.command ?? vitest(name)), ...rest]) ? 0 : 1);

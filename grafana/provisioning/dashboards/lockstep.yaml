@@ -5,6 +5,6 @@ providers:
     folder: Lockstep
     folderUid: lockstep
     disableDeletion: true
-    # `npm run dashboards` generates the files. Changes made in the browser are not saved.
+    # `npm run generate` generates the files. Changes made in the browser are not saved.
     allowUiUpdates: false
     options: {path: /etc/lockstep/dashboards}

@@ -61,6 +61,6 @@ it('is what npm start and the image install', () => {
 it('is completed by every script that uses a tool for development', () => {
   const usesTool = /\b(?:vitest|tsc|biome|knip|node (?:test|grafana)\/)/;
   const scripts = Object.values<string>(manifest.scripts).filter((script) => usesTool.test(script));
-  expect(scripts).toContain(manifest.scripts.lint);
+  expect(scripts).toContain(manifest.scripts.check);
   expect(scripts.filter((script) => !script.startsWith('node services/installer/install.cjs && '))).toEqual([]);
 });

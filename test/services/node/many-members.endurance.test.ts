@@ -1,6 +1,6 @@
 /**
  * Many member processes on one host follow one leader and have correct error bounds. A host should support fifty. The
- * default of 25 takes a quarter of the time; for fifty, run `MEMBERS=50 npm run test:endurance -- many-members`.
+ * default of 25 takes a quarter of the time; for fifty, run `MEMBERS=50 npm run test:suite -- endurance many-members`.
  */
 import { expect, test } from 'vitest';
 import { unexplainedViolations } from '../../helpers/integration/history-checks.ts';

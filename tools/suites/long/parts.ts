@@ -62,7 +62,8 @@ const commandLine = enduranceTests(
 const light = enduranceTests(/^(?:cases|completion|stop|ntp|up|interrupted-output|lie)$/);
 /** These files start no cluster, so two can run at a time. At the lowest priority, a test may have to wait for minutes. */
 const compute = (...files: readonly string[]): Command => [
-  'test:endurance',
+  'test:suite',
+  'endurance',
   ...files,
   '--maxWorkers=2',
   '--testTimeout=900000',
@@ -117,38 +118,38 @@ export const parts: readonly Part[] = [
     load: 'computes',
     needs: ['micromamba'],
     inputs: ['.github', 'tools/suites/long/lint-workflows.sh'],
-    commands: [['lint:workflows']],
+    commands: [['test:suite', 'workflows']],
   },
   {
     name: 'fuzz',
     description: 'a running cluster that receives extreme and malformed messages',
     load: 'waits',
-    commands: [['test:fuzz', '--frames', '60000', '--members', '3', '--seed', seed]],
+    commands: [['test:suite', 'fuzz', '--frames', '60000', '--members', '3', '--seed', seed]],
   },
   {
     name: 'matrix',
     description: 'every container fault, in a phase that changes from day to day',
     load: 'waits',
-    commands: [['test:e2e', matrix]],
+    commands: [['test:suite', 'e2e', matrix]],
   },
   {
     name: 'two-hosts',
     description: 'Docker Swarm on two engines',
     load: 'waits',
     inputs: ['test/deploy/two-hosts.sh', 'docker-stack.yml', 'services/lab/compose', ...networking],
-    commands: [['test:two-hosts']],
+    commands: [['test:suite', 'two-hosts']],
   },
   {
     name: 'owner',
     description: 'fixed and random sequences of Docker commands and buttons, on the cluster in containers',
     load: 'waits',
-    commands: [['test:e2e', owner]],
+    commands: [['test:suite', 'e2e', owner]],
   },
   {
     name: 'containers',
     description: 'the container tests that are in neither .ci/run nor another part',
     load: 'waits',
-    commands: [['test:e2e', ...testsIn('long.e2e', [owner, matrix, start, upgrade])]],
+    commands: [['test:suite', 'e2e', ...testsIn('long.e2e', [owner, matrix, start, upgrade])]],
   },
   {
     name: 'kubernetes',
@@ -162,7 +163,7 @@ export const parts: readonly Part[] = [
       'test/helpers/kubernetes',
       ...networking,
     ],
-    commands: [['test:kubernetes', ...testsIn('kubernetes', [])]],
+    commands: [['test:suite', 'kubernetes', ...testsIn('kubernetes', [])]],
   },
   {
     name: 'endurance',
@@ -170,9 +171,10 @@ export const parts: readonly Part[] = [
     load: 'waits',
     needs: ['chrony', 'unshare'],
     commands: [
-      ['test:endurance', ...light, '--maxWorkers=2'],
+      ['test:suite', 'endurance', ...light, '--maxWorkers=2'],
       [
-        'test:endurance',
+        'test:suite',
+        'endurance',
         ...testsIn('endurance', [
           installed,
           firstStart,
@@ -199,14 +201,14 @@ export const parts: readonly Part[] = [
       'shared/algorithms/failure-detector',
       'shared/runtime/node/startup-waits.ts',
     ],
-    commands: [['test:e2e', start]],
+    commands: [['test:suite', 'e2e', start]],
   },
   {
     name: 'upgrade',
     description: 'containers of the newest release, upgraded with their volumes',
     load: 'alone',
     needs: ['git-history'],
-    commands: [['test:e2e', upgrade]],
+    commands: [['test:suite', 'e2e', upgrade]],
   },
   {
     name: 'package',
@@ -214,8 +216,8 @@ export const parts: readonly Part[] = [
     load: 'alone',
     needs: ['git-history', 'micromamba'],
     commands: [
-      ['test:package', installed],
-      ['test:endurance', firstStart],
+      ['test:suite', 'package', installed],
+      ['test:suite', 'endurance', firstStart],
     ],
   },
   {
@@ -235,15 +237,15 @@ export const parts: readonly Part[] = [
       'services/sockets',
       'test/helpers/windows',
     ],
-    commands: [['test:windows', ...testsIn('windows', [])]],
+    commands: [['test:suite', 'windows', ...testsIn('windows', [])]],
   },
   {
     name: 'pages',
     description: 'the long browser tests: every lesson, the editor, the Cluster view and files',
     load: 'alone',
     commands: [
-      ['test:browser', ...livePages],
-      ['test:browser', ...testsIn('long.browser', [memory, ...livePages]), '--maxWorkers=2'],
+      ['test:suite', 'browser', ...livePages],
+      ['test:suite', 'browser', ...testsIn('long.browser', [memory, ...livePages]), '--maxWorkers=2'],
     ],
   },
   {
@@ -251,7 +253,7 @@ export const parts: readonly Part[] = [
     description: 'the memory of the web UI over 360,000 events',
     load: 'alone',
     inputs: ['services/web/data/history', 'services/web/data/state', 'test/helpers/browser/heap.ts'],
-    commands: [['test:browser', memory]],
+    commands: [['test:suite', 'browser', memory]],
   },
   {
     name: 'browsers',
@@ -267,6 +269,6 @@ export const parts: readonly Part[] = [
       'services/web/views/code',
       'test/helpers/engines',
     ],
-    commands: [['test:engines', ...testsIn('engines', [])]],
+    commands: [['test:suite', 'engines', ...testsIn('engines', [])]],
   },
 ];
