@@ -56,7 +56,7 @@ const simulations = enduranceTests(
   /^(?:coarse-timers|failure-files|lessons|new-algorithm|record|scenario-writer|sheet-programs|statements|thousand)$/,
 );
 const commandLine = enduranceTests(
-  /^(?:bundle|check|docker|doubt|hints|long-commands|long-runs|output-options|own-exercise)$/,
+  /^(?:check|docker|doubt|hints|long-commands|long-runs|output-options|own-exercise|programs)$/,
 );
 /** These files start small processes that mostly wait, so two can run at a time. */
 const light = enduranceTests(/^(?:cases|completion|stop|ntp|up|interrupted-output|lie)$/);
