@@ -25,7 +25,7 @@ export function hashFiles(folder: string): ReadonlyMap<string, string> {
 export const releasedHashes: ReadonlyMap<string, string> = new Map(
   globSync('*/SHA256SUMS', { cwd: releasedStore }).flatMap((list) => {
     const lines = readFileSync(join(releasedStore, list), 'utf8').matchAll(/^(\w+) {2}(.+)$/gm);
-    return Array.from(lines, ([, hash, name]) => [`${dirname(list)}/${name}`, hash] as const);
+    return Array.from(lines, ([, hash = '', name]) => [`${dirname(list)}/${name}`, hash] as const);
   }),
 );
 
@@ -57,7 +57,7 @@ export function releasedFiles(pattern: string): readonly string[] {
   // `matchesGlob` is slow, so it sees each distinct part of a path once.
   for (const [depth, glob] of globs.entries()) {
     const groups = [...Map.groupBy(paths, (path) => path[depth])];
-    paths = groups.flatMap(([part, group]) => (posix.matchesGlob(part, glob) ? group : []));
+    paths = groups.flatMap(([part = '', group]) => (posix.matchesGlob(part, glob) ? group : []));
   }
   if (paths.length === 0) throw new Error(`no released file matches ${pattern}`);
   return [...new Set(paths.map((path) => path.slice(0, globs.length).join('/')))].toSorted();

@@ -6,7 +6,8 @@ import { onTestFinished, vi } from 'vitest';
 import { runLab } from '../../services/lab/program.ts';
 
 export async function lockstep(...argv: string[]) {
-  const [out, err] = [[], []];
+  const out: string[] = [];
+  const err: string[] = [];
   const spies = [
     vi.spyOn(console, 'log').mockImplementation((text) => out.push(`${text}\n`)),
     vi.spyOn(console, 'error').mockImplementation((text) => err.push(`${text}\n`)),

@@ -14,6 +14,8 @@ export function simulateStates(timeline: readonly string[]) {
   store.apply(cluster.hello(1, 0), 0);
   return (seconds: number) => {
     while (cluster.uptoUs < seconds * 1e6) for (const frame of cluster.tick()) store.apply(frame, 0);
-    return store.snapshots.last.state;
+    const { last } = store.snapshots;
+    if (last === undefined) throw new Error(`there is no state at ${seconds} s`);
+    return last.state;
   };
 }

@@ -8,7 +8,7 @@ import type { Browser } from 'playwright-core';
 import { startChromium } from '../../test/helpers/browser/chromium.ts';
 import { errorsIn, eventually, inStep, report, start } from '../../test/helpers/e2e/cluster.ts';
 import { checkDashboard, viewport } from '../../test/helpers/e2e/grafana-page.ts';
-import { dashboards } from '../../test/helpers/grafana/dashboards.ts';
+import { type DashboardJson, dashboards } from '../../test/helpers/grafana/dashboards.ts';
 
 const timeoutMs = Number(process.argv[2] ?? 120) * 1_000;
 if (!(timeoutMs > 0)) {
@@ -16,12 +16,20 @@ if (!(timeoutMs > 0)) {
   process.exit(2);
 }
 
-const pages = [
-  { name: 'home', path: '/', dashboard: dashboards.find(({ uid }) => uid === 'lockstep-clocks') },
+interface GrafanaPage {
+  readonly name: string;
+  readonly path: string;
+  readonly dashboard: DashboardJson;
+}
+
+const home = dashboards.find(({ uid }) => uid === 'lockstep-clocks');
+if (home === undefined) throw new Error('there is no home dashboard');
+const pages: readonly GrafanaPage[] = [
+  { name: 'home', path: '/', dashboard: home },
   ...dashboards.map((dashboard) => ({ name: dashboard.uid, path: `/d/${dashboard.uid}`, dashboard })),
 ];
 
-async function checkPage(browser: Browser, url: string, { name, path, dashboard }): Promise<string[]> {
+async function checkPage(browser: Browser, url: string, { name, path, dashboard }: GrafanaPage): Promise<string[]> {
   const page = await browser.newPage({ viewport, locale: 'en-US' });
   // The queries of variables belong to no panel.
   const failedQueries = new Set<string>();

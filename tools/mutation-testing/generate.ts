@@ -2,10 +2,10 @@
  * Generates mutants with StrykerJS. Its runner is not used: that switches a mutant on by a variable of the test's
  * process, so the mutant is missing in the programs that a test starts, such as the installer.
  */
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import spawn from 'cross-spawn';
 import type { Mutant } from './mutant.ts';
 import type { Target } from './targets.ts';
 
@@ -27,8 +27,8 @@ interface Instrumenter {
 
 export function loadStryker(): Instrumenter {
   const cwd = join(import.meta.dirname, 'stryker');
-  if (spawn.sync('npm', ['ls', '--all'], { cwd }).status !== 0) {
-    const install = spawn.sync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd, stdio: 'inherit' });
+  if (spawnSync('npm ls --all', { cwd, shell: true }).status !== 0) {
+    const install = spawnSync('npm ci --ignore-scripts --no-audit --no-fund', { cwd, shell: true, stdio: 'inherit' });
     if (install.status !== 0) throw new Error(`npm could not install StrykerJS in ${cwd}`);
   }
   const stryker = createRequire(join(cwd, 'package.json'))('@stryker-mutator/instrumenter');

@@ -1,4 +1,5 @@
 /** The stored formats that have a marker: where their samples are, and how this build writes one. */
+import assert from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
@@ -17,6 +18,7 @@ import {
 } from '../../services/web/data/simulation/experiment/shared-run.ts';
 import { SimulatedCluster } from '../../services/web/data/simulation/worker/cluster.ts';
 import { notesOf } from '../../services/web/data/storage/notes.ts';
+import type { Episode } from '../../shared/monitor/facts/episodes.ts';
 import { sheetTasks } from '../../shared/teaching/exercises/examples.ts';
 import { formatExerciseUrl } from '../../shared/teaching/exercises/url.ts';
 import { hashFiles, readReleased } from '../../test/helpers/released-files.ts';
@@ -55,13 +57,16 @@ async function writeHistory(scratch: string): Promise<Files> {
 }
 
 async function writeState(): Promise<Files> {
-  const { state } = parseState(readReleased('9ab0245d/state-ledger.json'), Number.MAX_SAFE_INTEGER);
-  return { 'state-ledger.json': serializeState(state) };
+  const parsed = parseState(readReleased('9ab0245d/state-ledger.json'), Number.MAX_SAFE_INTEGER);
+  assert(parsed.kind === 'state');
+  return { 'state-ledger.json': serializeState(parsed.state) };
 }
 
 async function writeRun(): Promise<Files> {
   const experiment = { scenario: { nodes: 3, spanS: 4 }, spanS: 5, edits: ['2s kill tapmi'] };
-  const cluster = new SimulatedCluster(prepareExperiment(experiment, []));
+  const prepared = prepareExperiment(experiment, []);
+  assert(prepared.ok);
+  const cluster = new SimulatedCluster(prepared);
   while (!cluster.isOver) cluster.tick();
   const shared = { ...experiment, recorded: provenanceOf(resultOf(cluster).digest) };
   return { 'saved-run.json': writeSavedRun(shared), 'share-address.txt': `#run=${await encodeSharedRun(shared)}\n` };
@@ -71,14 +76,16 @@ async function writeAssignment(scratch: string): Promise<Files> {
   const folder = join(scratch, 'berkeley');
   await print('new', 'berkeley', folder, '--copy-for', 'lecturer');
   const files = [...hashFiles(folder).keys()].map((name) => [name, readFileSync(join(folder, name), 'utf8')] as const);
-  const { opened } = openFolder(new Map(files));
+  const result = openFolder(new Map(files));
+  assert(result.ok);
+  const { opened } = result;
   return {
     ...Object.fromEntries(files.map(([name, text]) => [`assignments/${opened.assignment.name}/${name}`, text])),
     'assignment-address.txt': `#view=code&assignment=${await encodeAssignment(opened)}\n`,
   };
 }
 
-const sheetTask = sheetTasks.find(({ task }) => task === 'task-1');
+const sheetTask = sheetTasks.find(({ task }) => task === 'task-1') ?? assert.fail('the sheet has no task-1');
 const input = { clocks: '3:00,3:10,2:53' };
 
 async function describeQuestion(): Promise<object> {
@@ -93,7 +100,7 @@ async function writeExerciseUrl(): Promise<Files> {
 
 /** Opens the work that 0.14.0 stored, changes a task, and saves it. */
 async function writeWork(): Promise<Files> {
-  const stored = new Map(Object.entries(JSON.parse(readReleased('9ab0245d/sheet-local-storage.json'))));
+  const stored = new Map(Object.entries<string>(JSON.parse(readReleased('9ab0245d/sheet-local-storage.json'))));
   const browser = browserOn(storageOf(stored));
   browser.remembered.remember(sheetTask, input, browser.remembered.inputOf(sheetTask));
   return {
@@ -106,8 +113,9 @@ async function writeWork(): Promise<Files> {
 async function writeNotes(): Promise<Files> {
   const page = pageOn(storageOf());
   const notes = notesOf(page, 'sample');
-  notes.writeNote({ kind: 'election', fromUs: 6_880_000 }, 'sols has the highest id.');
-  notes.include({ kind: 'crash', fromUs: 6_000_000, node: 5 }, false);
+  // The stored notes identify an episode by these keys alone.
+  notes.writeNote({ kind: 'election', fromUs: 6_880_000 } as Episode, 'sols has the highest id.');
+  notes.include({ kind: 'crash', fromUs: 6_000_000, node: 5 } as Episode, false);
   return { 'report-notes.json': `${page.browser.read('lockstep.notes')}\n` };
 }
 
@@ -117,7 +125,7 @@ async function writeStoredRun(scratch: string): Promise<Files> {
     [6, 'kill', 5],
     [9, 'kill', 4],
     [15, 'start', 5],
-  ];
+  ] as const;
   const { file } = await watchWithRestarts({ folder: scratch, lines, gaps: [[12, 13]], endS: 20 });
   return { 'stored-run.jsonl': readFileSync(file) };
 }
@@ -132,7 +140,7 @@ export const formats: readonly StoredFormat[] = [
   {
     name: 'history',
     pattern: 'history-*.jsonl',
-    versionOf: (content) => readMarker(`${content}`.split('\n')[0]),
+    versionOf: (content) => readMarker(`${content}`.split('\n')[0] ?? ''),
     write: writeHistory,
   },
   { name: 'node state', pattern: 'state-*.json', versionOf: readMarker, write: writeState },

@@ -6,7 +6,8 @@ import type { Files, StoredFormat } from './formats.ts';
 /** Returns a sample that this build has written, or no files if its version already has one. */
 export async function writeMissingSample({ pattern, versionOf, write }: StoredFormat, scratch: string): Promise<Files> {
   const files = await write(mkdtempSync(join(scratch, 'sample-')));
-  const [, sample] = Object.entries(files).find(([name]) => posix.matchesGlob(name, pattern));
+  const [, sample] = Object.entries(files).find(([name]) => posix.matchesGlob(name, pattern)) ?? [];
+  if (sample === undefined) throw new Error(`no file of the sample matches ${pattern}`);
   // A new format has none.
   const names = [...releasedHashes.keys()].filter((name) => posix.matchesGlob(name, `*/${pattern}`));
   const stored = names.map((name) => versionOf(readFileSync(releasedPath(name))));

@@ -15,7 +15,7 @@ import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
 import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
 import { later, milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
 import { undoCommands } from '../../../shared/monitor/commands/process-commands.ts';
-import type { ConsoleEvent, SetupView } from '../../../shared/monitor/frames/live-frames.ts';
+import type { SetupView } from '../../../shared/monitor/frames/live-frames.ts';
 import { Monitor } from '../../../shared/monitor/monitor.ts';
 import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
@@ -73,7 +73,11 @@ export function createSimulatedConsole({ members, ...overrides }: ClusterOverrid
     cluster,
     'simulator',
     { rho: ppm(200) },
-    { ...electionDefaults, ...scenario.election },
+    {
+      ...electionDefaults,
+      ...scenario.election,
+      detector: { ...electionDefaults.detector, ...scenario.election?.detector },
+    },
     { ...mutex, fencing: true },
   );
   const unreported: HistoryEvent[] = [];
@@ -91,8 +95,9 @@ export function createSimulatedConsole({ members, ...overrides }: ClusterOverrid
   function reportEvents(): void {
     const events = unreported.splice(0).map((event) => {
       const key = `${event.node} ${event.incarnation}`;
-      eventCounts.set(key, (eventCounts.get(key) ?? 0) + 1);
-      return { ...event, seq: eventCounts.get(key) } as unknown as ConsoleEvent;
+      const seq = (eventCounts.get(key) ?? 0) + 1;
+      eventCounts.set(key, seq);
+      return { ...event, seq };
     });
     for (const node of room.nodes) {
       const { up, incarnation, state } = sim.process(node.id);

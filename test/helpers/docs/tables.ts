@@ -6,9 +6,11 @@
  * edited there.
  */
 
+import assert from 'node:assert';
 import { readFileSync } from 'node:fs';
-import { Help } from 'commander';
+import { type Command, Help } from 'commander';
 import { parse } from 'yaml';
+import { z } from 'zod';
 import { variables as nodeVariables } from '../../../services/common/config/variables.ts';
 import { readConfig as readConsoleConfig } from '../../../services/console/config.ts';
 import { isFault, subcommandTerm } from '../../../services/lab/help/help.ts';
@@ -20,7 +22,7 @@ import { locks } from '../../../shared/algorithms/locks/index.ts';
 import { invariants } from '../../../shared/checkers/invariants.ts';
 import { assumptions } from '../../../shared/core/assumptions.ts';
 import type { Purpose } from '../../../shared/core/descriptor.ts';
-import { metrics } from '../../../shared/runtime/metrics/metrics.ts';
+import { type Metric, metrics } from '../../../shared/runtime/metrics/metrics.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { events } from '../../../shared/runtime/wire/events.ts';
 import { messages } from '../../../shared/runtime/wire/messages.ts';
@@ -37,28 +39,44 @@ const written = Symbol('a cell that is written in the page');
 /** The text of a `written` cell in a new row. */
 export const unwritten = '(to be written)';
 
-const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
-const code = (text) => `\`${text}\``;
-const codes = (names) => names.map(code).join(', ');
-const capitalise = (text) => text[0].toUpperCase() + text.slice(1);
+type Cell = string | typeof written;
+type JsonSchema = z.core.JSONSchema.JSONSchema;
+
+interface Variable {
+  readonly type?: z.ZodType;
+  readonly allowed: string;
+}
+
+interface PrometheusRule {
+  readonly record?: string;
+  readonly alert?: string;
+  readonly for?: string;
+  readonly labels?: { readonly severity: string };
+}
+
+const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
+const code = (text: unknown) => `\`${text}\``;
+const codes = (names: readonly unknown[]) => names.map(code).join(', ');
+const firstOf = <T>(group: readonly T[]): T => group[0] ?? assert.fail('the group is empty');
+const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 /** Escapes `<` and `*` outside code spans, where Markdown would read them as a tag or as emphasis. */
-const prose = (text) => text.replace(/`[^`]*`|[<*]/g, (found) => (found.length === 1 ? `\\${found}` : found));
+const prose = (text: string) => text.replace(/`[^`]*`|[<*]/g, (found) => (found.length === 1 ? `\\${found}` : found));
 
 /**
  * `before` is the present text of the table. Its rows are matched by their first cell. `draftOf` may give the
  * first text of a `written` cell.
  */
 function table(
-  headings,
-  rows,
+  headings: readonly string[],
+  rows: readonly (readonly Cell[])[],
   before = '',
   draftOf = (_key: string, _column: number): string | undefined => undefined,
 ) {
   const oldRows = before.split('\n').map((line) => line.split(/(?<!\\)\|/).slice(1));
-  const oldCell = (key, column) =>
+  const oldCell = (key: string, column: number) =>
     oldRows.find(([first]) => first?.trim() === key)?.[column]?.trim() || draftOf(key, column) || unwritten;
-  const line = (cells) =>
-    `| ${cells.map((cell, i) => (cell === written ? oldCell(cells[0], i) : cell.replaceAll('|', '\\|'))).join(' | ')} |`;
+  const line = (cells: readonly Cell[]) =>
+    `| ${cells.map((cell, i) => (cell === written ? oldCell(String(cells[0]), i) : cell.replaceAll('|', '\\|'))).join(' | ')} |`;
   return [line(headings), `|${'---|'.repeat(headings.length)}`, ...rows.map(line)].join('\n');
 }
 
@@ -66,8 +84,8 @@ const help = new Help();
 const program = await loadProgram();
 
 const faults = program.commands.filter(isFault);
-const ownOptionsOf = ({ options }) =>
-  options.filter(({ long }) => !['--json', '--project', '--kubernetes'].includes(long));
+const ownOptionsOf = ({ options }: Command) =>
+  options.filter(({ long = '' }) => !['--json', '--project', '--kubernetes'].includes(long));
 
 /** A code block does not wrap by itself. */
 function wrapSynopsis([first, ...words]: string[]) {
@@ -79,7 +97,7 @@ function wrapSynopsis([first, ...words]: string[]) {
   return lines.join('\n');
 }
 
-function commandSection(command, prefix = '') {
+function commandSection(command: Command, prefix = ''): string {
   const name = `${prefix}${command.name()}`;
   const subcommands = command.commands.map((subcommand) => commandSection(subcommand, `${name} `));
   if (subcommands.length > 0) return subcommands.join('\n\n');
@@ -87,7 +105,7 @@ function commandSection(command, prefix = '') {
   // The options of an exercise are also the parameters of its URL, and a reader with only a browser has no `--help`.
   const hasTable = name === 'exercise';
   // Options must come before `--`.
-  const [usage, ...program] = command
+  const [usage = '', ...program] = command
     .usage()
     .replace('[options]', '')
     .trim()
@@ -109,18 +127,21 @@ function commandSection(command, prefix = '') {
  * The console's variables, found by giving an invalid value to each one that it reads. Its error messages name the
  * allowed values.
  */
-function findConsoleVariables() {
-  const names = new Set();
-  const { errors } = readConsoleConfig(new Proxy({}, { get: (_, name) => names.add(name) && 'no such value' }));
-  const allowedOf = (name) => errors.find((error) => error.startsWith(`${name}=`))?.split('is invalid: expected ')[1];
+function findConsoleVariables(): Readonly<Record<string, Variable>> {
+  const names = new Set<string>();
+  const result = readConsoleConfig(new Proxy({}, { get: (_, name: string) => names.add(name) && 'no such value' }));
+  assert(!result.ok);
+  const allowedOf = (name: string) =>
+    result.errors.find((error) => error.startsWith(`${name}=`))?.split('is invalid: expected ')[1] ?? unwritten;
   return Object.fromEntries([...names].map((name) => [name, { allowed: allowedOf(name) }]));
 }
 const consoleVariables = findConsoleVariables();
 
 /** The default in a variable's schema, as a user would type it. */
-const defaultOf = (variable) => variable?.type?.def.defaultValue?.toString();
+const defaultOf = ({ type }: Variable): string | undefined =>
+  type !== undefined && 'defaultValue' in type.def ? type.def.defaultValue?.toString() : undefined;
 
-const variableTable = (entries, before) =>
+const variableTable = (entries: readonly (readonly [string, Variable])[], before: string) =>
   table(
     ['Variable', 'Meaning', 'Default', 'Allowed'],
     entries.map(([name, variable]) => [
@@ -137,15 +158,19 @@ const variableTable = (entries, before) =>
  * default as it is.
  */
 const compose = read('docker-compose.yml');
+const allVariables: Readonly<Record<string, Variable>> = { ...consoleVariables, ...nodeVariables };
 const composeSettings = composeVariables(compose).map((name) => {
   const fallback = new RegExp(`\\$\\{${name}:-((?:[^{}]|\\{[^}]*\\})*)\\}`).exec(compose)?.[1];
-  const variable = nodeVariables[name] ?? consoleVariables[name];
+  const variable = allVariables[name];
   return { name, fallback, isPlain: variable !== undefined && [undefined, defaultOf(variable)].includes(fallback) };
 });
 
 /** The keys of an event, except those that the page explains once. A union has the keys of all its forms. */
-function keysOf(schema, common) {
-  const keys = (schema.options ?? [schema]).flatMap(({ shape }) => Object.keys(shape));
+function keysOf(schema: z.core.$ZodType, common: readonly string[]): string {
+  const forms = schema instanceof z.ZodUnion ? schema.options : [schema];
+  const keys = forms.flatMap((form) =>
+    form instanceof z.ZodObject ? Object.keys(form.shape) : assert.fail('an event is an object'),
+  );
   return codes([...new Set(keys)].filter((key) => !common.includes(key)));
 }
 const eventHeader = ['kind', 'seq', 'node', 'incarnation', 'trueUs', 'clockUs', 'lamport', 'vector', 'hybrid'];
@@ -169,33 +194,33 @@ function draftMessageCell(key: string, column: number): string | undefined {
   const algorithm = Object.values(catalogue).find(({ purposes }) => kind in purposes);
   if (algorithm === undefined) return undefined;
   if (column === 1) return algorithm.topology === 'ring' ? 'to the next node on the ring' : 'node to node';
-  return purposeMeanings[algorithm.purposes[kind]];
+  const purpose = algorithm.purposes[kind];
+  return purpose && purposeMeanings[purpose];
 }
 
-function messageTable(family, before) {
-  const familyOf = (kind) => Object.values(catalogue).find(({ purposes }) => kind in purposes)?.family ?? 'other';
+function messageTable(family: string, before: string) {
+  const familyOf = (kind: string) =>
+    Object.values(catalogue).find(({ purposes }) => kind in purposes)?.family ?? 'other';
   const kinds = Object.keys(messages).filter((kind) => familyOf(kind) === family);
-  const rows = kinds.map((kind) => [code(kind), written, written]);
+  const rows = kinds.map((kind): Cell[] => [code(kind), written, written]);
   return table(['Message', 'From, to', 'Meaning'], rows, before, draftMessageCell);
 }
 
-function invariantTable(topics, before) {
-  const names = invariants.filter((name) => topics.includes(name.split('.')[0]));
-  const rows = names.map((name) => [
-    code(name),
-    invariantDescriptions[name].statement,
-    invariantDescriptions[name].source,
-    written,
-  ]);
+function invariantTable(topics: readonly string[], before: string) {
+  const names = invariants.filter((name) => topics.some((topic) => name.startsWith(`${topic}.`)));
+  const rows = names.map((name): Cell[] => {
+    const { statement, source } = invariantDescriptions[name] ?? assert.fail(`${name} has no description`);
+    return [code(name), statement, source, written];
+  });
   return table(['Invariant', 'Property', 'Source', 'Assumptions'], rows, before);
 }
 
 /** A stage that several assignments share takes one row. */
-function stageTable(workload) {
+function stageTable(workload: string) {
   const family = Object.values(assignments).filter((assignment) => assignment.workload === workload);
   const stages = family.flatMap(({ name, stages: own }) => own.map((stage) => ({ ...stage, assignment: name })));
   const rows = [...Map.groupBy(stages, ({ description }) => description).values()].map((same) => {
-    const [{ name, description, seeds }] = same;
+    const { name, description, seeds } = firstOf(same);
     return [
       code(name),
       description,
@@ -211,14 +236,14 @@ function specialCaseTable() {
     stages.flatMap(({ name, rules }) => describeSpecialCases(rules).map((text) => ({ assignment, name, text }))),
   );
   const rows = [...Map.groupBy(cases, ({ text }) => text)].map(([text, same]) => [
-    code(same[0].name),
+    code(firstOf(same).name),
     text,
     codes(same.map(({ assignment }) => assignment)),
   ]);
   return table(['Stage', 'What happens', 'Assignments'], rows);
 }
 
-function metricRow([name, { kind, help: meaning, labels, on, buckets }]) {
+function metricRow([name, { kind, help: meaning, labels, on, buckets }]: readonly [string, Metric]) {
   const labelTexts = Object.entries(labels).map(
     ([label, values]) => code(label) + (Array.isArray(values) ? ` (${values.join(', ')})` : ''),
   );
@@ -226,21 +251,30 @@ function metricRow([name, { kind, help: meaning, labels, on, buckets }]) {
   return [code(name), prose(meaning), type, labelTexts.join(', '), on.length === 4 ? 'all' : on.join(', ')];
 }
 
-const formsOf = (schema) => [schema, ...[...(schema.anyOf ?? []), schema.items ?? []].flat().flatMap(formsOf)];
+/** In a JSON Schema, `true` and `false` are schemas too. */
+const isSchemaObject = (schema: JsonSchema | boolean): schema is JsonSchema => typeof schema === 'object';
+
+function formsOf(schema: JsonSchema): readonly JsonSchema[] {
+  const parts = [...(schema.anyOf ?? []), schema.items ?? []].flat();
+  return [schema, ...parts.filter(isSchemaObject).flatMap(formsOf)];
+}
+
 /** The table would repeat a long list of choices that the page has elsewhere. */
 const maxChoices = 12;
 
 /** One row for each field of a JSON Schema. The fields of a mapping or of a list's items follow that of their parent. */
-function fieldRows(schema, parent = '') {
+function fieldRows(schema: JsonSchema, parent = ''): readonly (readonly string[])[] {
   const fields = formsOf(schema).flatMap(({ properties = {}, required = [] }) =>
-    Object.entries(properties).map(([key, field]) => [key, { field, isRequired: required.includes(key) }]),
+    Object.entries(properties).map(([key, field]) => [key, { field, isRequired: required.includes(key) }] as const),
   );
   return [...new Map(fields)].flatMap(([key, { field, isRequired }]) => {
-    const [, meaning, stated] = /^(.*?)(?: ?Default: (.*)\.)?$/s.exec(field.description ?? '');
+    assert(isSchemaObject(field));
+    const [, meaning = '', stated] = /^(.*?)(?: ?Default: (.*)\.)?$/s.exec(field.description ?? '') ?? [];
     const choices = [...new Set(formsOf(field).flatMap((form) => form.enum ?? []))].filter(
       (each) => typeof each === 'string',
     );
-    const range = field.maximum < Number.MAX_SAFE_INTEGER ? `${field.minimum} to ${field.maximum}` : '';
+    const { minimum, maximum = Number.MAX_SAFE_INTEGER } = field;
+    const range = maximum < Number.MAX_SAFE_INTEGER ? `${minimum} to ${maximum}` : '';
     const given = typeof field.default === 'object' ? undefined : field.default;
     const fallback = isRequired ? 'required' : (stated ?? (given === undefined ? '' : code(given)));
     const row = [
@@ -255,19 +289,25 @@ function fieldRows(schema, parent = '') {
 }
 
 /** Fields that differ only in their parent, such as the `period` of both clock algorithms, take one row. */
-function fieldTable(schema) {
-  const groups = Map.groupBy(fieldRows(jsonSchemaOf(schema)), ([path, ...cells]) =>
+function fieldTable(schema: z.ZodType) {
+  const groups = Map.groupBy(fieldRows(jsonSchemaOf(schema)), ([path = '', ...cells]) =>
     [path.split('.').at(-1), ...cells].join('|'),
   );
-  const rows = [...groups.values()].map((same) => [same.map(([path]) => path).join(', '), ...same[0].slice(1)]);
+  const rows = [...groups.values()].map((same) => [same.map(([path]) => path).join(', '), ...firstOf(same).slice(1)]);
   return table(['Field', 'Meaning', 'Default', 'Values'], rows);
 }
 
-const prometheusRules = (file) => parse(read(`grafana/prometheus/${file}`)).groups.flatMap(({ rules }) => rules);
+function prometheusRules(file: string): readonly PrometheusRule[] {
+  const groups: readonly { readonly rules: readonly PrometheusRule[] }[] = parse(
+    read(`grafana/prometheus/${file}`),
+  ).groups;
+  return groups.flatMap(({ rules }) => rules);
+}
+
 const algorithmFamilies = { CLOCK: clockAlgorithms, DISCIPLINE: disciplines, ELECTION: elections, MUTEX: locks };
 
 /** Each generator gets the present text between its markers. */
-export const generators = {
+export const generators: Readonly<Record<string, (before: string) => string>> = {
   commands: () =>
     [
       ...Map.groupBy(
@@ -376,7 +416,7 @@ export const generators = {
         code(rule.alert),
         written,
         rule.for ?? 'at once',
-        rule.labels.severity,
+        rule.labels?.severity ?? assert.fail(`${rule.alert} has no severity`),
       ]),
       before,
     ),
@@ -387,11 +427,11 @@ export const generators = {
 
 const generatedBlock = /^<!-- generated: ([\w-]+) -->\n(.*?)^<!-- end -->$/gms;
 
-export const tableNamesIn = (page) => [...page.matchAll(generatedBlock)].map(([, name]) => name);
+export const tableNamesIn = (page: string) => [...page.matchAll(generatedBlock)].map(([, name]) => name);
 
 /** Returns the page with current tables. */
-export const updateTables = (page) =>
-  page.replace(
-    generatedBlock,
-    (_, name, before) => `<!-- generated: ${name} -->\n\n${generators[name](before)}\n\n<!-- end -->`,
-  );
+export const updateTables = (page: string): string =>
+  page.replace(generatedBlock, (_, name: string, before: string) => {
+    const generate = generators[name] ?? assert.fail(`there is no table ${name}`);
+    return `<!-- generated: ${name} -->\n\n${generate(before)}\n\n<!-- end -->`;
+  });

@@ -102,7 +102,8 @@ export async function pressButton(here: Cluster, verb: string, ...args: readonly
   const [, token] = /#token=([0-9a-f]{32})/.exec(await here.compose('logs', '--no-log-prefix', 'console')) ?? [];
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
   const body = JSON.stringify({ id: randomUUID(), verb, args });
-  const { ok, error } = await (await fetch(`${here.console}/api/commands`, { method: 'POST', headers, body })).json();
+  const response = await fetch(`${here.console}/api/commands`, { method: 'POST', headers, body });
+  const { ok, error } = (await response.json()) as { readonly ok: boolean; readonly error?: string };
   if (!ok) throw new Error(`${verb} failed: ${error}`);
 }
 

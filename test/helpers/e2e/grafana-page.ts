@@ -4,7 +4,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { panelsOf } from '../grafana/dashboards.ts';
+import { type DashboardJson, type PanelJson, panelsOf } from '../grafana/dashboards.ts';
 
 const ids = {
   panel: 'data-testid Panel header ',
@@ -22,7 +22,7 @@ const readPanels = (page: Page) =>
   page.locator(`[data-testid^="${ids.panel}"]`).evaluateAll(
     (elements, ids) =>
       elements.map((element) => ({
-        title: element.getAttribute('data-testid').slice(ids.panel.length),
+        title: element.getAttribute('data-testid')?.slice(ids.panel.length),
         text: element.querySelector(`[data-testid="${ids.content}"]`)?.textContent.trim() ?? '',
         hasError: element.querySelector(`[data-testid="${ids.queryError}"], [data-testid="${ids.crash}"]`) !== null,
         hasPlot: element.querySelector(`[data-testid="${ids.plot}"] canvas`) !== null,
@@ -31,8 +31,10 @@ const readPanels = (page: Page) =>
     ids,
   );
 
+type ShownPanel = Awaited<ReturnType<typeof readPanels>>[number];
+
 /** Returns why a panel does not count as drawn, or undefined if it does. */
-function findProblem({ type, fieldConfig, options }, shown): string | undefined {
+function findProblem({ type, fieldConfig, options }: PanelJson, shown: ShownPanel | undefined): string | undefined {
   if (shown === undefined) return 'is not on the page';
   const isEmpty = shown.text === fieldConfig.defaults.noValue;
   if (type === 'stat')
@@ -47,7 +49,7 @@ function findProblem({ type, fieldConfig, options }, shown): string | undefined 
  * Expands the rows and waits until every panel is drawn. Returns the problems: at once if a panel shows an error,
  * otherwise those that remain after `timeoutMs`.
  */
-export async function checkDashboard(page: Page, dashboard, timeoutMs: number): Promise<string[]> {
+export async function checkDashboard(page: Page, dashboard: DashboardJson, timeoutMs: number): Promise<string[]> {
   const expected = panelsOf(dashboard);
   if (expected.length === 0) throw new Error(`${dashboard.uid}: there are no panels to check`);
   // Both of Grafana's row layouts label the button this way; their test ids differ.

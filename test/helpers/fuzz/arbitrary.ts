@@ -47,7 +47,8 @@ export function arbitrary(schema: z.core.$ZodType, context?: SenderContext): fc.
   if (schema instanceof z.ZodArray) return fc.array(of(schema.element), { maxLength: 64 });
   if (schema instanceof z.ZodObject) {
     const fields = Object.entries<z.core.$ZodType>(schema.shape);
-    const isOptional = (part) => part instanceof z.ZodOptional || part instanceof z.ZodExactOptional;
+    const isOptional = (part: z.core.$ZodType): part is z.ZodOptional | z.ZodExactOptional =>
+      part instanceof z.ZodOptional || part instanceof z.ZodExactOptional;
     const requiredKeys = fields.flatMap(([name, part]) => (isOptional(part) ? [] : [name]));
     const values = fields.map(([name, part]) => [name, of(isOptional(part) ? part.unwrap() : part)] as const);
     const any = fc.record(Object.fromEntries(values), { requiredKeys, noNullPrototype: true });

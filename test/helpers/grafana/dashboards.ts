@@ -2,11 +2,19 @@
 import { files } from '../../../grafana/build/files.ts';
 import type { Override } from '../../../grafana/build/schema.ts';
 
-export const dashboards = files.map(([, text]) => JSON.parse(text));
+export interface DashboardJson {
+  readonly uid: string;
+  readonly panels: readonly PanelJson[];
+  readonly templating: { readonly list: readonly { readonly name: string; readonly allValue?: string }[] };
+}
+
+export const dashboards: readonly DashboardJson[] = files.map(([, text]) => JSON.parse(text));
 
 /** The panels of a dashboard that show data, including those in collapsed rows. */
-export const panelsOf = ({ panels }) =>
-  panels.flatMap((panel) => (panel.type === 'row' ? panel.panels : [panel])).filter(({ type }) => type !== 'text');
+export const panelsOf = ({ panels }: DashboardJson): readonly PanelJson[] =>
+  panels
+    .flatMap((panel) => (panel.type === 'row' ? (panel.panels ?? []) : [panel]))
+    .filter(({ type }) => type !== 'text');
 
 export const panels = dashboards.flatMap(panelsOf);
 
@@ -19,9 +27,13 @@ export const allValues = Object.fromEntries(
 export interface PanelJson {
   readonly title: string;
   readonly type: string;
+  /** Only a row has panels. */
+  readonly panels?: readonly PanelJson[];
+  readonly options?: { readonly legend: { readonly showLegend?: boolean } };
   readonly targets: readonly { readonly expr: string; readonly legendFormat: string }[];
   readonly fieldConfig: {
     readonly defaults: {
+      readonly noValue?: string;
       readonly mappings?: readonly { readonly options: Record<string, { text: string; color?: string }> }[];
       readonly thresholds?: { readonly steps: readonly { readonly color: string; readonly value: number | null }[] };
     };

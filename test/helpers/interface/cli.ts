@@ -21,7 +21,7 @@ const start = (line: string | readonly string[], env = {}, cwd = root) =>
     stdio: ['ignore', 'pipe', 'pipe'],
   });
 
-export async function run(line, env = {}, cwd = root) {
+export async function run(line: string | readonly string[], env = {}, cwd = root) {
   const child = start(line, env, cwd);
   const [code, out, err] = await Promise.all([
     new Promise((resolve) => child.once('close', resolve)),

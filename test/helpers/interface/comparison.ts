@@ -1,6 +1,6 @@
 /** Decides which of the names of `names.ts` a release promises, and which a later one has dropped in silence. */
 
-const lastWordOf = (name: string): string => name.split(' ').at(-1);
+const lastWordOf = (name: string): string => name.slice(name.lastIndexOf(' ') + 1);
 /** `nodes.clock` is two words, and `--no-wait` and `/api/state` are one each. */
 const wordsIn = (text: string): readonly string[] => text.match(/[\w/-]+(?::[\w-]+)*/g) ?? [];
 
@@ -29,10 +29,10 @@ export function findUnannounced(
   present: readonly string[],
   changelog: string,
 ): readonly string[] {
-  const [, topSection] = changelog.split(/^## /m);
+  const [, topSection = ''] = changelog.split(/^## /m);
   const announced = new Set(listCodeWords(topSection).flatMap((words) => [...words]));
   const gone = [...new Set(recorded).difference(new Set(present))];
   return gone
     .filter((name) => !gone.some((whole) => name.startsWith(`${whole} `) || name.startsWith(`${whole}.`)))
-    .filter((name) => !announced.has(wordsIn(lastWordOf(name)).at(-1)));
+    .filter((name) => !announced.has(wordsIn(lastWordOf(name)).at(-1) ?? name));
 }

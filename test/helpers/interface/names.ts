@@ -21,11 +21,18 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 const readAll = (patterns: readonly string[]): string => globSync(patterns, { cwd: root }).map(read).join('\n');
 const under = (place: string, words: readonly string[]): readonly string[] => words.map((word) => `${place} ${word}`);
 
+/** Throws if nothing matches, because the source must then have changed its form. */
+function findAll(text: string, pattern: RegExp): RegExpMatchArray {
+  const found = text.match(pattern);
+  if (found === null) throw new Error(`nothing matches ${pattern}`);
+  return found;
+}
+
 /** Commander keeps the first of two long flags in `short`. */
 function listCommand(command: Command, path: string): readonly string[] {
   const options = command.options.flatMap(({ long, short, argChoices = [] }) => [
     ...[long, short].filter((flag) => flag !== undefined),
-    ...under(long, argChoices),
+    ...under(`${long}`, argChoices),
   ]);
   const subcommands = command.commands.flatMap((child) => [
     ...listCommand(child, `${path} ${child.name()}`),
@@ -55,14 +62,15 @@ const listGenerated = (ending: string): readonly string[] =>
 /** The generated tables lack the variables of the command line and of Swarm, and some of the console's. */
 const listVariables = (): readonly string[] => [
   ...listGenerated('variables'),
-  ...readAll(['services/{lab,launcher,grader,sockets,common/cli,common/user-files}/**/*.ts', 'docker-stack.yml']).match(
+  ...findAll(
+    readAll(['services/{lab,launcher,grader,sockets,common/cli,common/user-files}/**/*.ts', 'docker-stack.yml']),
     /\bLOCKSTEP_\w+/g,
   ),
-  ...readAll(['services/console/{config,server/token-file}.ts']).match(/\b[A-Z_]{4,}\b/g),
+  ...findAll(readAll(['services/console/{config,server/token-file}.ts']), /\b[A-Z_]{4,}\b/g),
 ];
 
 const listRoutes = (): readonly string[] =>
-  readAll(['services/{console,node,common/net}/**/*.ts']).match(/(?<=')\/[a-z/]+(?=')/g);
+  findAll(readAll(['services/{console,node,common/net}/**/*.ts']), /(?<=')\/[a-z/]+(?=')/g);
 
 function listProtocol(): readonly string[] {
   const { inputs, actions } = describeProtocol(playConversations());
@@ -77,12 +85,12 @@ function listProtocol(): readonly string[] {
 }
 
 function listLibraries(): readonly string[] {
-  const [pythonNode] = /^class Node:.*?^def run/ms.exec(read('services/starter/python/lockstep.py'));
+  const [pythonNode] = findAll(read('services/starter/python/lockstep.py'), /^class Node:.*?^def run/ms);
   const types = read('services/starter/typescript/lockstep.d.mts');
-  const declared = types.match(/(?<=^export \w+ )\w+|(?<=^ {2}(?:\w+ )*)\w+(?=[<(?:])/gm);
+  const declared = findAll(types, /(?<=^export \w+ )\w+|(?<=^ {2}(?:\w+ )*)\w+(?=[<(?:])/gm);
   const defined = [...Object.keys(javascript), ...Object.getOwnPropertyNames(javascript.Node.prototype)];
   return [
-    ...under('python', pythonNode.match(/(?<=^ {4}(?:def )?|^def )[a-z]\w*(?=[:(]|$)/gm)),
+    ...under('python', findAll(pythonNode, /(?<=^ {4}(?:def )?|^def )[a-z]\w*(?=[:(]|$)/gm)),
     ...under(
       'javascript',
       defined.filter((name) => declared.includes(name)),

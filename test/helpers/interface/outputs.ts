@@ -1,4 +1,5 @@
 /** Samples of the JSON that the commands print and a cluster serves. The same code always gives the same keys. */
+import assert from 'node:assert';
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -68,16 +69,19 @@ async function askCluster(): Promise<Outputs> {
   const cluster = await launch({ env, seed: 1, nodes: clusterOf(2), ports: { base: 0, console: 0 } });
   const { consoleUrl, nodes, ports, workspace } = cluster;
   const headers = { authorization: `Bearer ${workspace.token}`, 'content-type': 'application/json' };
-  const ask = async (url: string, options = {}) => topLevelOf(await (await fetch(url, { headers, ...options })).json());
+  const ask = async (url: string, options = {}) =>
+    topLevelOf((await (await fetch(url, { headers, ...options })).json()) as object);
   const print = async (line: string) => JSON.parse((await run(line, { CONSOLE_PORT: new URL(consoleUrl).port })).out);
   const body = JSON.stringify({ id: randomUUID(), verb: 'partition', args: ['kmc/mit'] });
   try {
     const isReady = async () => (await fetchState({ consoleUrl, token: workspace.token })).nodes.every(({ up }) => up);
     await until('all nodes to run', isReady, 60_000, 200);
+    const [firstNode] = nodes;
+    assert(firstNode !== undefined);
     return {
       '/api/state': [await ask(`${consoleUrl}/api/state`)],
       '/api/history': [await ask(`${consoleUrl}/api/history`)],
-      '/state': [await ask(`http://127.0.0.1:${ports.base + nodes[0].id}/state`)],
+      '/state': [await ask(`http://127.0.0.1:${ports.base + firstNode.id}/state`)],
       status: [topLevelOf(await print('status --json'))],
       scramble: [await print('scramble --json')],
       '/api/commands': [await ask(`${consoleUrl}/api/commands`, { method: 'POST', body })],

@@ -1,16 +1,29 @@
 /** The line protocol as a program sees it: conversations with every input and action, and the keys of their inputs. */
 
-import { milliseconds, seconds } from '../../../shared/core/time.ts';
+import { nodeId } from '../../../shared/core/protocol.ts';
+import { milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
 import { constantDelay } from '../../../shared/runtime/faults/delay.ts';
 import { parseAnswer } from '../../../shared/runtime/program/answer.ts';
-import { programLimits, protocolVersion } from '../../../shared/runtime/program/protocol.ts';
+import type { ProgramProcess } from '../../../shared/runtime/program/process.ts';
+import { programLimits, protocolVersion, type Workload } from '../../../shared/runtime/program/protocol.ts';
+import type { Scenario } from '../../../shared/scenarios/scenario.ts';
 import { runProgram } from '../../../shared/simulation/simulator/run-program.ts';
 import { createProgram } from '../../programs/in-process.ts';
 import { Probe } from '../../programs/probe.mjs';
 import { keyPaths } from './key-paths.ts';
 
-const restart = { at: seconds(2), verb: 'kill', node: 'n2', lasts: seconds(4) };
-const setups = [
+type Conversation = { readonly input: string; readonly answer: string }[];
+
+interface ProtocolRecord {
+  readonly version: number;
+  readonly inputs: Readonly<Record<string, readonly string[]>>;
+  /** By workload. */
+  readonly actions: Readonly<Record<string, readonly string[]>>;
+  readonly limits: Readonly<Record<string, number>>;
+}
+
+const restart = { at: seconds(2), verb: 'kill', node: 'n2', lasts: seconds(4) } as const;
+const setups: readonly Partial<Scenario>[] = [
   { clock: 'program', election: {}, timeline: [restart] },
   { election: { algorithm: 'program' }, timeline: [restart, { at: seconds(5), verb: 'elect', node: 'n1' }] },
   {
@@ -20,28 +33,29 @@ const setups = [
   {
     clock: 'program',
     isLogical: true,
-    timeline: ['local', 'send', 'recall'].map((verb) => ({ at: seconds(1), verb, node: 'n1', peer: 'n2' })),
+    timeline: (['local', 'send', 'recall'] as const).map((verb) => ({ at: seconds(1), verb, node: 'n1', peer: 'n2' })),
   },
 ];
-const base = {
+const base: Scenario = {
   name: 'protocol',
   title: 'Two nodes, of which one restarts.',
   seed: 1,
-  nodes: [1, 2].map((id) => ({ id, name: `n${id}`, role: 'member', offset: seconds(id), drift: 0 })),
+  nodes: [1, 2].map((id) => ({ id: nodeId(id), name: `n${id}`, role: 'member', offset: seconds(id), drift: ppm(0) })),
   clock: 'cristian',
   election: {},
   delay: constantDelay(milliseconds(2)),
   loss: 0,
   span: seconds(8),
+  timeline: [],
   expectations: [],
 };
 
 /** Plays each workload with the probe program. Returns one list of `{ input, answer }` lines for each process. */
-export function playConversations() {
-  const conversations = [];
-  function launch() {
+export function playConversations(): readonly Conversation[] {
+  const conversations: Conversation[] = [];
+  function launch(): ProgramProcess {
     const program = createProgram(Probe);
-    const steps = [];
+    const steps: Conversation = [];
     conversations.push(steps);
     return {
       ask(input) {
@@ -60,21 +74,22 @@ export function playConversations() {
 }
 
 /** In a record, `>` starts an input and `<` its answer. An empty line separates two processes. */
-export const parseConversations = (text) =>
+export const parseConversations = (text: string) =>
   text
     .split('\n\n')
     .map((block) => [...block.matchAll(/^> (.*)\n< (.*)$/gm)].map(([, input, answer]) => ({ input, answer })));
 
 /** The record of the protocol. For each workload, it has the keys of each input and an example of each action. */
-export function describeProtocol(conversations) {
-  const [inputs, actions] = [{}, {}];
+export function describeProtocol(conversations: readonly Conversation[]): ProtocolRecord {
+  const inputs: Record<string, readonly string[]> = {};
+  const actions: Record<string, readonly string[]> = {};
   for (const steps of conversations) {
-    const { workload } = JSON.parse(steps[0].input);
+    const { workload } = JSON.parse(steps[0]?.input ?? '{}');
     for (const step of steps) {
       const input = JSON.parse(step.input);
       const name = `${workload} ${input.type}`;
       inputs[name] = [...new Set([...(inputs[name] ?? []), ...keyPaths(input)])];
-      const examples = JSON.parse(step.answer).do.map((action) => JSON.stringify(action));
+      const examples = JSON.parse(step.answer).do.map((action: unknown) => JSON.stringify(action));
       actions[workload] = [...new Set([...(actions[workload] ?? []), ...examples])];
     }
   }
@@ -82,11 +97,11 @@ export function describeProtocol(conversations) {
 }
 
 /** Lists what a program written against the record would miss in this version. */
-export function missingFromProtocol({ version, inputs, actions, limits }) {
-  const sent = describeProtocol(playConversations()).inputs;
-  const isRefused = (workload, action) => {
+export function missingFromProtocol({ version, inputs, actions, limits }: ProtocolRecord): readonly string[] {
+  const present = describeProtocol(playConversations());
+  const isRefused = (workload: string, action: string): boolean => {
     try {
-      parseAnswer({ step: 1, do: [JSON.parse(action)] }, { step: 1, workload, nodes: [1, 2] });
+      parseAnswer({ step: 1, do: [JSON.parse(action)] }, { step: 1, workload: workload as Workload, nodes: [1, 2] });
       return false;
     } catch {
       return true;
@@ -95,13 +110,13 @@ export function missingFromProtocol({ version, inputs, actions, limits }) {
   return [
     ...(version === protocolVersion ? [] : [`protocol version ${version}`]),
     ...Object.entries(inputs).flatMap(([name, keys]) =>
-      keys.filter((key) => !sent[name]?.includes(key)).map((key) => `${name}: ${key}`),
+      keys.filter((key) => !present.inputs[name]?.includes(key)).map((key) => `${name}: ${key}`),
     ),
     ...Object.entries(actions).flatMap(([workload, examples]) =>
       examples.filter((action) => isRefused(workload, action)),
     ),
     ...Object.entries(limits).flatMap(([name, limit]) =>
-      programLimits[name] >= limit ? [] : [`the limit ${name} of ${limit}`],
+      (present.limits[name] ?? Number.NEGATIVE_INFINITY) >= limit ? [] : [`the limit ${name} of ${limit}`],
     ),
   ];
 }

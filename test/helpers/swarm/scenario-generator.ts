@@ -138,11 +138,11 @@ function drawNodes(
         [1e9, '-1000001ppm'],
       ),
     });
-  const others = [
-    ...(dice.chance(0.4) ? [['mobile', 'device']] : []),
-    ...(dice.chance(0.1) ? [['laptop', 'device']] : []),
-    ...(dice.chance(0.6) ? [['ledger', 'ledger']] : []),
-  ] as readonly (readonly [string, string])[];
+  const others: readonly (readonly [string, string])[] = [
+    ...(dice.chance(0.4) ? [['mobile', 'device'] as const] : []),
+    ...(dice.chance(0.1) ? [['laptop', 'device'] as const] : []),
+    ...(dice.chance(0.6) ? [['ledger', 'ledger'] as const] : []),
+  ];
   const described: readonly (readonly [string, Fields])[] = [
     ...members.map((name, i) => {
       const id = ids && { id: dice.value([ids[i]], [ids[i]], [-1, 10_000, 1]) };
