@@ -12,7 +12,7 @@ import { startLab } from '../../test/helpers/browser/lab.ts';
 import { startSimulated } from '../../test/helpers/browser/simulated.ts';
 import { serveSite } from '../../test/helpers/browser/site.ts';
 import { buildWebUi } from '../web-builds.ts';
-import type { PageMeasurement } from './commands/page.ts';
+import type { PageMeasurement } from './page-measurements.ts';
 
 /** Garbage collection and compilation come in bursts. One minute includes several of them. */
 const watchedMs = 60_000;
