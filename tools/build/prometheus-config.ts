@@ -25,8 +25,7 @@ export function withTargetsFromFile(text: string): string {
   return stringify(config);
 }
 
-// Node has import.meta.main only since 24.2.
-if (process.argv[1]?.endsWith('build-prometheus-config.ts')) {
+if (import.meta.main) {
   const folder = process.argv[2] ?? '.';
   const source = join(folder, 'prometheus.yml');
   const derived = join(folder, 'from-file.yml');
