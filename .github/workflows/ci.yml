@@ -75,7 +75,7 @@ jobs:
         with:
           node-version: 26
           package-manager-cache: false
-      - run: npm ci
+      - run: npm ci --min-release-age=0
       - name: Open every dashboard in a browser
         env:
           CHROMIUM: /usr/bin/google-chrome

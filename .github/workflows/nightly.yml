@@ -70,7 +70,7 @@ jobs:
       - name: Install micromamba
         if: contains(matrix.needs, 'micromamba')
         uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
-      - run: npm ci
+      - run: npm ci --min-release-age=0
       - name: Start a Kubernetes cluster
         if: contains(matrix.needs, 'kubernetes')
         run: kind create cluster && docker compose build key && kind load docker-image lockstep/node:dev

@@ -44,7 +44,7 @@ jobs:
         with:
           node-version: 26
           package-manager-cache: false
-      - run: npm ci
+      - run: npm ci --min-release-age=0
       - run: npm run build:site
       - uses: actions/upload-pages-artifact@184611a949513b20f61dfa428290541c8711cfdf # v5.0.1
         with:

@@ -36,7 +36,7 @@ jobs:
         with:
           node-version: 26
           package-manager-cache: false
-      - run: npm ci
+      - run: npm ci --min-release-age=0
       - run: npm run test:suite -- e2e test/deploy/release.long.e2e.test.ts
       - run: bash .ci/release image
       - name: Upload the image

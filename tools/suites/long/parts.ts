@@ -85,7 +85,6 @@ export const parts: readonly Part[] = [
     name: 'mutation',
     description: 'a seeded sample of the mutation list in tools/mutation-testing/',
     load: 'computes',
-    inputs: ['tools/mutation-testing'],
     commands: [['test:mutation', '--sample', '10', '--seed', seed]],
   },
   {
