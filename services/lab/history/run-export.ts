@@ -2,22 +2,24 @@
 
 import { readFileSync, statSync } from 'node:fs';
 import { pluralise } from '../../../shared/core/text/plural.ts';
-import { replayOf } from '../../../shared/histories/replay/replay.ts';
+import { createCheckedFilter } from '../../../shared/histories/replay/inferred-events.ts';
 import type { ClusterJournal } from '../../../shared/monitor/frames/stored-runs.ts';
 import { firstSetupOf, RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
 import { describeMissing } from '../../../shared/monitor/sentences/gaps.ts';
-import { isCommandNote } from '../../../shared/runtime/history.ts';
+import { type HistoryEvent, isCommandNote } from '../../../shared/runtime/history.ts';
 import { endOf } from '../../../shared/scenarios/scenario.ts';
 import { writeRecord } from '../../../shared/teaching/exercises/record.ts';
 import { writeOffsets } from '../../../shared/teaching/report/offsets.ts';
 import { writeRunReport } from '../../../shared/teaching/report/report.ts';
 import { captureRun, type ReportedRun } from '../../../shared/teaching/report/run.ts';
 import { Failure, usageFailure } from '../../common/cli/failure.ts';
+import type { LongTask } from '../../common/cli/long-task.ts';
 import { isLaterVersion, maxFileBytes, parseRunFile, toClusterJournal, versionOf } from '../../console/runs/format.ts';
 import { type ConsoleEndpoint, fetchState } from '../client/console-client.ts';
 import { fetchEarlierRuns, fetchJournal } from '../client/journal-client.ts';
 import { type ClusterFlags, openCluster } from '../client/open.ts';
-import { loadHistory } from './history-file.ts';
+import { forEachEvent, type HistoryStream, withHistoryStream } from './history-stream.ts';
+import { planStream } from './replay-stream.ts';
 
 export interface RunFlags extends ClusterFlags {
   /** 1 is the run before the present one. */
@@ -66,16 +68,32 @@ function readStoredRun(path: string): ReportedRun | undefined {
   return reportedRunOf(toClusterJournal(file));
 }
 
-function readHistoryRun(path: string): ReportedRun {
-  const { file } = loadHistory(path);
-  const { run } = replayOf(file);
-  const commands = file.events.filter(({ kind }) => isCommandNote(kind));
+async function readHistoryRun(history: HistoryStream, task: LongTask): Promise<ReportedRun> {
+  const { run, starts } = planStream(history, undefined);
   const writer = new RunJournal(run);
-  for (const event of [...commands, ...run.history].sort((a, b) => a.trueUs - b.trueUs)) writer.observe(event);
+  const withStop = history.survey.incarnations.createStopInserter();
+  const isChecked = createCheckedFilter();
+  /** The events of the current instant wait for its commands, which may be their cause. */
+  const waiting: HistoryEvent[] = [];
+  const unwrittenStarts = [...starts];
+  function writeWaiting(): void {
+    if (waiting.length > 0)
+      for (const event of [...unwrittenStarts.splice(0), ...waiting.splice(0)]) writer.observe(event);
+  }
+  await forEachEvent(history, task, 'Exporting', (event) => {
+    if (event.trueUs !== waiting[0]?.trueUs) writeWaiting();
+    if (isCommandNote(event.kind)) writer.observe(event);
+    waiting.push(...withStop(event).filter(isChecked));
+  });
+  writeWaiting();
   const { scenario } = run;
   const cluster = { nodes: scenario.nodes, setup: firstSetupOf(scenario), hasFixedLeader: !scenario.election };
-  return captureRun(writer.finish(endOf(run)), { ...cluster, missing: describeMissing(file) });
+  const missing = describeMissing({ ...history.header, events: history.survey.outline() });
+  return captureRun(writer.finish(endOf(run)), { ...cluster, missing });
 }
+
+const readRun = async (path: string): Promise<ReportedRun> =>
+  readStoredRun(path) ?? withHistoryStream(path, {}, readHistoryRun);
 
 /** Without a `path`, the run is that of the running cluster. */
 export async function exportRun(
@@ -83,6 +101,6 @@ export async function exportRun(
   path: string | undefined,
   flags: RunFlags,
 ): Promise<string> {
-  const run = path === undefined ? await fetchRun(flags) : (readStoredRun(path) ?? readHistoryRun(path));
+  const run = path === undefined ? await fetchRun(flags) : await readRun(path);
   return format === 'report' ? writeRecord([writeRunReport(run)]) : writeOffsets(run);
 }
