@@ -80,6 +80,28 @@ it('hands in the lab record and its programs, which give the same record on a li
   expect(errors).toEqual([]);
 });
 
+it('checks only the programs whose last check in Code has not reached every stage', async () => {
+  const page = await openSheet();
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    globalThis.checked = [];
+    Worker.prototype.postMessage = function (request) {
+      if (request.program !== undefined && request.question === undefined) checked.push(request.program.main.name);
+      postMessage.call(this, request);
+    };
+  });
+  const { check } = codeViewOf(page);
+  const failing = { file: 'ring.mjs', text: programs.ring.text.replaceAll('this.follow(', 'void (') };
+  await writeProgram(page, 'Task 2', programs.cristian, check);
+  await writeProgram(page, 'Task 4a', failing, check);
+  await writeProgram(page, 'Task 1', programs.berkeley);
+  await press(page, 'Lab record');
+  await sign(page);
+  const record = textOf((await saveFile(page, 'Save')).bytes.toString());
+  expect(await page.evaluate('checked')).toEqual(['cristian.mjs', 'ring.mjs', 'berkeley.mjs', 'ring.mjs']);
+  expect(record).toMatch(/cristian: (\d) of \1 stages passed/);
+});
+
 it('works without storage, and without its cluster it saves the work but no record', async () => {
   const { lab, page, errors } = await openLive();
   await page.addInitScript(() => {

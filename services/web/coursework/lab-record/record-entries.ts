@@ -18,14 +18,12 @@ import {
 } from '../../../../shared/teaching/exercises/program/report.ts';
 import { type RecordTask, tag, writeGiven } from '../../../../shared/teaching/exercises/record.ts';
 import { toWorkedEntry } from '../../../../shared/teaching/exercises/report.ts';
-import { storage } from '../../data/storage/storage.ts';
 import type { Answered, Question, Reply } from '../answers/answer.ts';
 import { formatTitle, solver } from '../answers/catalogue.ts';
 import type { Opened } from '../assignment/opened.ts';
 import { type CheckReport, formatStart, type Program } from '../program-runner/messages.ts';
-import { argumentOf } from '../programs/archive.ts';
 import type { Check, Status } from '../programs/checker.ts';
-import { checker, checkProgram } from '../programs/session.ts';
+import { checker, checkProgram, findReport } from '../programs/session.ts';
 
 export interface NumberedQuestion extends Question {
   /** The number on the lab sheet, as in `Task 1`. */
@@ -72,22 +70,21 @@ const explainEnd = (subject: string, status: Status): Missing => ({
       : `${subject} was stopped, because the program gave no answer. Look for an endless loop.`,
 });
 
-/** Two tasks share each program, and a check takes seconds. */
-let lastChecks = new WeakMap<
-  Assignment,
-  { readonly program: Program; readonly result: CheckReport | Missing; readonly signal: AbortSignal }
->();
-storage.removals.subscribe(() => (lastChecks = new WeakMap()));
+/**
+ * The checks that gave no report, by their record and their assignment. Two tasks share each program. A busy machine can
+ * stop a correct program, so the next record tries again.
+ */
+const unfinishedChecks = new WeakMap<AbortSignal, Map<Assignment, Missing>>();
 
 async function checkEveryStage({ opened, program }: Work, signal: AbortSignal): Promise<CheckReport | Missing> {
-  const last = lastChecks.get(opened.assignment);
-  const isKnown = last?.program.language === program.language && last.program.main.text === program.main.text;
-  // A busy machine can stop a correct program, so a check without a report is repeated in the next record.
-  if (isKnown && (!('reason' in last.result) || last.signal === signal)) return last.result;
-  const { report, status } = await runChecker(() => checkProgram(opened, program, argumentOf(opened)), signal);
-  const result = report ?? explainEnd('The check', status);
-  lastChecks.set(opened.assignment, { program, result, signal });
-  return result;
+  const unfinished = unfinishedChecks.get(signal) ?? new Map<Assignment, Missing>();
+  const known = findReport(opened, program) ?? unfinished.get(opened.assignment);
+  if (known !== undefined) return known;
+  const { report, status } = await runChecker(() => checkProgram(opened, program, { keepsGoing: true }), signal);
+  if (report !== undefined) return report;
+  const missing = explainEnd('The check', status);
+  unfinishedChecks.set(signal, unfinished.set(opened.assignment, missing));
+  return missing;
 }
 
 function toUnansweredEntry(

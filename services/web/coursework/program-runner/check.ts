@@ -5,7 +5,7 @@ import type { InputLine } from '../../../../shared/runtime/program/protocol.ts';
 import { runTrial } from '../../../../shared/teaching/assignments/run-trial.ts';
 import { shrinkFailure } from '../../../../shared/teaching/assignments/shrink.ts';
 import { trialsOf } from '../../../../shared/teaching/assignments/stage-trials.ts';
-import type { Failure, Trial } from '../../../../shared/teaching/assignments/types.ts';
+import type { Failure, Stage, Trial } from '../../../../shared/teaching/assignments/types.ts';
 import type { CheckRequest, FromProgramWorker, Hang, PassedRun } from './messages.ts';
 import { describeCheck, runQuestion } from './report.ts';
 
@@ -13,7 +13,7 @@ type Send = (message: FromProgramWorker) => void;
 
 /** The page shows the check up to its first failure. Only a report needs the stages after that. */
 export function checkProgram(request: CheckRequest, launch: Launch, send: Send): void {
-  const { assignment, hang, reportAs, question } = request;
+  const { assignment, hang, reportAs, keepsGoing = false, question } = request;
   if (question !== undefined) {
     send({ is: 'run', run: runQuestion(question, reportSteps(launch, send, hang), request.program.language) });
     send({ is: 'passed' });
@@ -43,9 +43,11 @@ export function checkProgram(request: CheckRequest, launch: Launch, send: Send):
     send({ is: 'stage', first });
   }
 
-  for (const stage of assignment.stages)
-    if (failures.length === 0 || reportAs !== undefined) checkStage(trialsOf(assignment, stage));
-  if (reportAs !== undefined) send({ is: 'report', report: describeCheck(request, { failures, passedRuns }) });
+  const unchecked = [...assignment.stages];
+  while (unchecked.length > 0 && (failures.length === 0 || keepsGoing))
+    checkStage(trialsOf(assignment, unchecked.shift() as Stage));
+  if (reportAs !== undefined && unchecked.length === 0)
+    send({ is: 'report', report: describeCheck(request, { failures, passedRuns }) });
   send(verdictOf(failures[0]));
 }
 

@@ -44,8 +44,10 @@ export interface CheckRequest {
    * the last worker lost.
    */
   readonly hang?: Hang;
-  /** If set, the worker checks every stage, and describes the result. This is what `lockstep check` calls the assignment. */
+  /** What `lockstep check` calls the assignment. If it is set, a check that has reached every stage gives a report. */
   readonly reportAs?: string;
+  /** Whether the check goes on after a stage has failed. */
+  readonly keepsGoing?: boolean;
   /** If set, the worker checks no stage, but runs the program on this question. */
   readonly question?: { readonly exercise: ExerciseName; readonly input: Input };
 }

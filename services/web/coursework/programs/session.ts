@@ -1,8 +1,10 @@
 /** What the Code view shares with the lab record: the saved texts, the language, and the checker with its Python. */
 import { signal } from '@preact/signals';
+import type { Assignment } from '../../../../shared/teaching/assignments/types.ts';
 import { storage } from '../../data/storage/storage.ts';
 import type { Opened } from '../assignment/opened.ts';
-import { type Language, languages, type Program } from '../program-runner/messages.ts';
+import { type CheckReport, type Language, languages, type Program } from '../program-runner/messages.ts';
+import { argumentOf } from './archive.ts';
 import { type Check, createChecker } from './checker.ts';
 import { createDrafts } from './drafts.ts';
 
@@ -12,15 +14,29 @@ export const checker = createChecker(
   () => new Worker(new URL('../program-runner/program-worker.ts', import.meta.url), { type: 'module' }),
 );
 
-storage.removals.subscribe(checker.clear);
+/** The newest report of each assignment. A check takes seconds, and the lab record needs one for every program. */
+let reports = new WeakMap<Assignment, { readonly program: Program; readonly report: CheckReport }>();
 
-/** Also remembers whether the text passed. With `reportAs`, the check goes on after a stage has failed. */
-export async function checkProgram(opened: Opened, program: Program, reportAs?: string): Promise<Check> {
+storage.removals.subscribe(() => {
+  checker.clear();
+  reports = new WeakMap();
+});
+
+/** The report of an earlier check of the same text. */
+export function findReport({ assignment }: Opened, { language, main }: Program): CheckReport | undefined {
+  const last = reports.get(assignment);
+  return last?.program.language === language && last.program.main.text === main.text ? last.report : undefined;
+}
+
+/** Also remembers the result. */
+export async function checkProgram(opened: Opened, program: Program, { keepsGoing = false } = {}): Promise<Check> {
   const { assignment, key } = opened;
   const removals = storage.removals.peek();
-  const check = await checker.start({ assignment, program, ...(reportAs !== undefined && { reportAs }) });
+  const check = await checker.start({ assignment, program, reportAs: argumentOf(opened), keepsGoing });
+  if (removals !== storage.removals.peek()) return check;
   const { is } = check.status;
-  if (removals === storage.removals.peek() && (is === 'passed' || is === 'failed' || is === 'hung'))
+  if (is === 'passed' || is === 'failed' || is === 'hung')
     drafts.recordCheck(`${key}.${program.language}`, program.main.text, is === 'passed');
+  if (check.report !== undefined) reports.set(assignment, { program, report: check.report });
   return check;
 }
