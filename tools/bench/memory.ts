@@ -23,6 +23,9 @@ function readBytes(pid: number, field: MemoryField): number {
   }
 }
 
+export const readTotalBytes = (root: number, field: MemoryField): number =>
+  [root, ...listDescendants(root)].reduce((total, pid) => total + readBytes(pid, field), 0);
+
 /**
  * Returns the largest sum of `field` over the processes, in megabytes, that was seen before `ended` settled. Returns
  * `null` if none was read.
@@ -34,9 +37,7 @@ export async function measurePeakMegabytes(
 ): Promise<number | null> {
   let peakBytes = 0;
   const sampler = setInterval(() => {
-    const pids = root === undefined ? [] : [root, ...listDescendants(root)];
-    const bytes = pids.reduce((total, pid) => total + readBytes(pid, field), 0);
-    peakBytes = Math.max(peakBytes, bytes);
+    if (root !== undefined) peakBytes = Math.max(peakBytes, readTotalBytes(root, field));
   }, sampleEveryMs);
   await ended.finally(() => clearInterval(sampler));
   return peakBytes === 0 ? null : Math.round(peakBytes / 1e6);

@@ -39,7 +39,7 @@ const stopwatch = `
 `;
 const frames = (page: Page): Promise<readonly number[]> => page.evaluate('frames_.splice(0)');
 
-async function open(browser: Browser, url: string): Promise<Page> {
+export async function open(browser: Browser, url: string): Promise<Page> {
   const { page } = await openPage(browser, { viewport, colorScheme: 'dark' });
   page.setDefaultTimeout(120_000);
   await page.addInitScript(stopwatch);
@@ -49,7 +49,7 @@ async function open(browser: Browser, url: string): Promise<Page> {
 }
 
 /** The CPU time of all browser processes, in seconds. */
-async function cpuSeconds(session: CDPSession): Promise<number> {
+export async function cpuSeconds(session: CDPSession): Promise<number> {
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
   return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
 }

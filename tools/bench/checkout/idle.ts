@@ -18,6 +18,9 @@ import { systemEnvironment } from './checkout.ts';
 import type { Measuring } from './figures.ts';
 
 export interface IdlePlan {
+  readonly on: 'docker' | 'processes';
+  /** Whether a browser shows the Overview. */
+  readonly browser?: boolean;
   readonly samples: number;
   /** The length of a sample. */
   readonly seconds: number;

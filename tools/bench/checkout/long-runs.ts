@@ -1,4 +1,4 @@
-/** Measures the peak memory of `run` and `replay` for a simulated span, and for a span that is ten times as long. */
+/** Measures the peak memory of `run`, `replay` and `export --report` for a simulated span, and for a span that is ten times as long. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cannotStart } from '../../../services/common/cli/failure.ts';
@@ -28,14 +28,15 @@ async function runAndReplay({ checkout, show, record }: Measuring, seconds: numb
   const history = join(folder, 'long.jsonl');
   writeFileSync(scenario, scenarioFile(seconds));
   const commands = {
-    run: ['run', scenario],
-    'run --history': ['run', scenario, '--history', history],
-    replay: ['replay', history],
+    run: ['run', scenario, '--json'],
+    'run --history': ['run', scenario, '--history', history, '--json'],
+    replay: ['replay', history, '--json'],
+    'export --report': ['export', history, '--report', '--to', join(folder, 'report.html')],
   };
   for (const [command, args] of Object.entries(commands)) {
     const name = `${command}, ${seconds} s`;
     show(name);
-    const child = startNode(checkout, [checkout.entry, ...args, '--json']);
+    const child = startNode(checkout, [checkout.entry, ...args]);
     const megabytes = await measurePeakMegabytes(child.pid, 'VmHWM', waitForSuccess(checkout, command, child));
     if (megabytes !== null) record(name, 'MB', megabytes);
   }

@@ -1,11 +1,12 @@
 /** The benchmarks `idle`, `startup`, `memory` and `cores`, which measure a checkout through its command line. */
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { integerIn } from '../../../services/common/cli/options.ts';
 import { packageFolder } from '../../../services/common/package.ts';
 import { openCheckout } from '../checkout/checkout.ts';
 import { measureCores } from '../checkout/cores.ts';
 import { addSample, type Figure, formatFigures, type Measuring } from '../checkout/figures.ts';
-import { measureIdle } from '../checkout/idle.ts';
+import { type IdlePlan, measureIdle } from '../checkout/idle.ts';
+import { measureIdleProcesses } from '../checkout/idle-processes.ts';
 import { measureMemory } from '../checkout/long-runs.ts';
 import { measureStartup } from '../checkout/startup.ts';
 import { formatMachine } from './machine.ts';
@@ -19,17 +20,21 @@ interface Flags {
 type Measure<Plan> = (measuring: Measuring, plan: Plan) => Promise<void>;
 
 export function registerCheckoutBenches(bench: Command): void {
-  addBench(bench, 'idle', 'the CPU use of a Compose cluster that nobody watches', measureIdle)
+  addBench(bench, 'idle', 'the CPU use of an idle cluster', (measuring, plan: IdlePlan) =>
+    plan.on === 'docker' ? measureIdle(measuring, plan) : measureIdleProcesses(measuring, plan),
+  )
+    .addOption(new Option('--on <runtime>', 'where the nodes run').choices(['docker', 'processes']).default('docker'))
+    .addOption(new Option('--browser', 'also measure Chromium with the Overview open').implies({ on: 'processes' }))
     .option('--samples <n>', 'number of samples', integerIn(1, 100), 2)
     .option('--seconds <n>', 'length of a sample; each health check runs once in 30 s', integerIn(1, 3_600), 30)
     .option('--settle <seconds>', 'time before the first sample, in which Node compiles code', integerIn(0, 600), 20);
-  addBench(bench, 'startup', 'the wall time of --version, help and status, through npx', measureStartup).option(
+  addBench(bench, 'startup', 'the wall time of short commands, with and without npx', measureStartup).option(
     '--runs <n>',
     'runs per command',
     integerIn(1, 100),
     5,
   );
-  addBench(bench, 'memory', 'the peak memory of a simulated run and of its replay', measureMemory).option(
+  addBench(bench, 'memory', 'the peak memory of a simulated run, its replay and its report', measureMemory).option(
     '--seconds <n>',
     'simulated time; a second run is ten times as long',
     integerIn(6, 6_000),
