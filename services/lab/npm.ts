@@ -3,7 +3,7 @@
  * as its own: it removes them from the command and stores them in the environment. The remaining command is not what
  * the user typed, so it is rejected.
  */
-import { allOptions } from './help/summaries.ts';
+import { allOptions } from './help/help.ts';
 
 /** The npm scripts that pass their arguments to the CLI. */
 const scripts: readonly string[] = ['lab', 'start'];

@@ -4,8 +4,7 @@
  * help come from summaries.json.
  */
 import type { Command } from 'commander';
-import { faultHeadings } from '../help/help.ts';
-import { summaries } from '../help/summaries.ts';
+import { faultHeadings, summaries } from '../help/help.ts';
 
 type Register = (program: Command) => void;
 

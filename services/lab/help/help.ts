@@ -3,6 +3,22 @@
  * has the faults, and `help all` has every command. Commander prints the help of a single command.
  */
 import { type Command, Help } from 'commander';
+import generated from './summaries.json' with { type: 'json' };
+
+export interface Summary {
+  /** The name and the arguments, as in `kill <node>`. */
+  readonly term: string;
+  readonly description: string;
+}
+
+/**
+ * What is needed of all commands without loading their modules. `npm run generate` writes summaries.json from the
+ * Commander definitions, and a test fails if the file is out of date.
+ */
+export const summaries: Readonly<Record<string, Summary>> = generated.commands;
+
+/** The long options of all commands. */
+export const allOptions: readonly string[] = generated.options;
 
 const width = 100;
 

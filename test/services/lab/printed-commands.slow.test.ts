@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { findInvocation } from '../../../services/common/cli/invocation.ts';
 import { packageFolder } from '../../../services/common/package.ts';
 import { formatCommand, formatProgramArguments } from '../../../services/common/program/command.ts';
-import { summaries } from '../../../services/lab/help/summaries.ts';
+import { summaries } from '../../../services/lab/help/help.ts';
 import { exerciseNames } from '../../../shared/teaching/exercises/index.ts';
 import { lockstep, temporaryFolder } from '../../helpers/run-command.ts';
 
