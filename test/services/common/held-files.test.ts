@@ -71,8 +71,8 @@ it('a held file is still replaced by a rename', () => {
 });
 
 it('no other module renames or removes a file only once', () => {
-  const callers = globSync('services/{common,console,grader,installer,lab,launcher,node,sockets}/**/*.{ts,cjs,mjs}').filter((path) =>
-    /\b(?:rename|rm|rmdir|unlink)Sync\b(?!`)/.test(readFileSync(path, 'utf8')),
-  );
+  const callers = globSync(
+    'services/{common,console,grader,installer,lab,launcher,node,sockets}/**/*.{ts,cjs,mjs}',
+  ).filter((path) => /\b(?:rename|rm|rmdir|unlink)Sync\b(?!`)/.test(readFileSync(path, 'utf8')));
   expect(callers.map((path) => basename(path)).toSorted()).toEqual(['held-files.cjs', 'held-files.ts']);
 });
