@@ -17,6 +17,7 @@ export const restartAnswer = '{"step":"restart"}';
  */
 const serverScript = `
 import _signal, os, sys
+import __future__, _json  # for the library
 from _frozen_importlib_external import SourceFileLoader
 
 del sys.argv[0]

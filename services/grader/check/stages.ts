@@ -59,11 +59,21 @@ export async function checkStages(
   observer: CheckObserver = {},
 ): Promise<readonly StageResult[]> {
   const results = [...initialResults(plan)];
-  for (const [index, { stage, seeds }] of results.entries()) {
-    const trials = trialsOf(plan.assignment, stage, { firstSeed: plan.firstSeed, seeds });
-    let failure = await findFirstFailure(trials, player, (passed) =>
-      observer.onProgress?.(`${stage.name}: ${passed} of ${seeds} seeds`),
-    );
+  const trialsIn = ({ stage, seeds }: StageResult): readonly Trial[] =>
+    trialsOf(plan.assignment, stage, { firstSeed: plan.firstSeed, seeds });
+  // Each further thread must load the simulator and start the programs, which a few more trials do not repay.
+  const threads = Math.min(player.size, Math.max(...results.map(({ seeds }) => seeds)));
+  const startTrials = (trials: Iterator<Trial, undefined>): Outcomes => playAhead(trials, player, threads);
+  // If the first failure ends the check, a free thread need not wait for the end of a stage.
+  const ofAllStages = plan.keepsGoing ? undefined : startTrials(results.values().flatMap(trialsIn));
+  for (const [index, pending] of results.entries()) {
+    const { stage, seeds } = pending;
+    const outcomes = ofAllStages ?? startTrials(trialsIn(pending).values());
+    let failure: Failure | undefined;
+    for (let passed = 0; passed < seeds && failure === undefined; passed++) {
+      observer.onProgress?.(`${stage.name}: ${passed} of ${seeds} seeds`);
+      failure = await outcomes.next().value;
+    }
     if (failure !== undefined && plan.shrinks && isRepeatable(failure)) {
       observer.onProgress?.(`${stage.name}: looking for a smaller run that fails too`);
       failure = await player.shrink(failure);
@@ -77,20 +87,18 @@ export async function checkStages(
   return results;
 }
 
+type Outcomes = ArrayIterator<Promise<Failure | undefined>>;
+
 /**
- * Trials finish in any order, but their results are read in the order of their seeds. No trial starts after one has
- * failed.
+ * Trials finish in any order, but their outcomes come in the order of `trials`. Wait for each before you take the next.
+ * No trial starts after one has failed.
  */
-async function findFirstFailure(
-  trials: readonly Trial[],
-  player: TrialPlayer,
-  onPassed: (count: number) => void,
-): Promise<Failure | undefined> {
+function playAhead(trials: Iterator<Trial, undefined>, player: TrialPlayer, threads: number): Outcomes {
   const started: Promise<Failure | undefined>[] = [];
   let hasFailed = false;
 
   function startNext(): void {
-    const trial = trials[started.length];
+    const trial = trials.next().value;
     if (trial === undefined || hasFailed) return;
     const outcome = player.play(trial);
     started.push(outcome);
@@ -100,11 +108,6 @@ async function findFirstFailure(
     outcome.then((failure) => (failure === undefined ? startNext() : stop()), stop);
   }
 
-  for (let count = 0; count < player.size; count++) startNext();
-  for (const [passed, outcome] of started.entries()) {
-    onPassed(passed);
-    const failure = await outcome;
-    if (failure !== undefined) return failure;
-  }
-  return undefined;
+  for (let count = 0; count < threads; count++) startNext();
+  return started.values();
 }

@@ -2,8 +2,10 @@
  * A worker thread that runs a user's program in the simulator. It plays trials (one run with one seed) and shrinks
  * failures (searches for a smaller run that fails too). `pool.ts` starts one such thread for each core.
  */
+
+import { once } from 'node:events';
 import { flushCompileCache } from 'node:module';
-import { parentPort, workerData } from 'node:worker_threads';
+import { type MessagePort, parentPort } from 'node:worker_threads';
 import { type Launch, ProgramError } from '../../../shared/runtime/program/process.ts';
 import { shrinkFailure } from '../../../shared/teaching/assignments/shrink.ts';
 import { findBuiltInDraw } from '../../../shared/teaching/assignments/stages/built-in.ts';
@@ -16,7 +18,8 @@ export interface ProgramSettings extends TrialOptions, ProgramContext {
   readonly command: ProgramCommand;
 }
 
-export interface ThreadData {
+/** The first message. */
+export interface ThreadSettings {
   readonly program: ProgramSettings;
   /** Whether a late answer counts only if the program is late at the same step again. */
   readonly retriesLate: boolean;
@@ -43,7 +46,7 @@ class Cancelled extends Error {}
  */
 const maxMegabytesPerProcess = 16;
 
-const { program, retriesLate, closing } = workerData as ThreadData;
+const [{ program, retriesLate, closing }] = (await once(parentPort as MessagePort, 'message')) as [ThreadSettings];
 const isCancelled = (): boolean => Atomics.load(closing, 0) === 1;
 const launcher = createProgramLauncher(program.command, { ...program, isCancelled });
 
