@@ -7,29 +7,37 @@
  * a paused process resumes, it first reads the data that has arrived, and does not close a working connection.
  */
 import type { WebSocket } from 'ws';
+import { describeDuration } from '../../../shared/core/text/duration.ts';
 import { trueNow } from '../clock.ts';
 
 export interface KeepAlivePolicy {
   /** The interval between ticks, in milliseconds. */
   readonly everyMs: number;
+  /** The number of consecutive silent ticks after which each tick sends a ping. */
+  readonly firstPing: number;
   /** The number of consecutive silent ticks after which the other end counts as gone. */
   readonly misses: number;
 }
 
 /**
  * For connections between peers: they carry little data, so a pong arrives at once and a failure can be detected early.
+ * A ping and its pong serve both ends. So one end `waits` for a tick, and pings only if the other has not.
  */
-export const fastKeepAlive = (everyMs: number): KeepAlivePolicy => ({ everyMs, misses: 3 });
+export const fastKeepAlive = (everyMs: number, waits: boolean): KeepAlivePolicy => ({
+  everyMs,
+  firstPing: waits ? 2 : 1,
+  misses: 3,
+});
 
 /**
  * For monitoring connections: a ping may queue behind a megabyte of data, or wait for a node that gets little CPU time.
  */
-export const slowKeepAlive = (everyMs: number): KeepAlivePolicy => ({ everyMs, misses: 12 });
+export const slowKeepAlive = (everyMs: number): KeepAlivePolicy => ({ everyMs, firstPing: 3, misses: 12 });
 
 /** Watches an open socket until it closes. Calls `onDead` with the reason just before it terminates a silent socket. */
 export function keepAlive(
   socket: WebSocket,
-  { everyMs, misses }: KeepAlivePolicy,
+  { everyMs, firstPing, misses }: KeepAlivePolicy,
   onDead: (reason: string) => void = () => undefined,
 ): void {
   let silentTicks = 0;
@@ -38,11 +46,11 @@ export function keepAlive(
   };
   const tick = (): void => {
     if (silentTicks >= misses) {
-      onDead(`it sent nothing and answered none of ${misses - 1} pings`);
+      onDead(`it sent nothing and answered no ping for ${describeDuration(misses * everyMs * 1_000)}`);
       socket.terminate();
       return;
     }
-    if (silentTicks > 0) socket.ping();
+    if (silentTicks >= firstPing) socket.ping();
     silentTicks += 1;
     timer = setTimeout(tick, untilNextTick(everyMs));
   };

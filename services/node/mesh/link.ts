@@ -35,6 +35,8 @@ export interface LinkResources {
   /** The rate limit of this peer, across all its connections. */
   readonly rateLimit: TokenBucket;
   readonly pingMs: number;
+  /** Whether the other end pings first. */
+  readonly waitsForPing?: boolean;
 }
 
 export class Link {
@@ -58,7 +60,7 @@ export class Link {
   constructor(
     socket: WebSocket,
     session: Session,
-    { inbox, rateLimit, pingMs }: LinkResources,
+    { inbox, rateLimit, pingMs, waitsForPing = false }: LinkResources,
     handlers: LinkHandlers,
   ) {
     this.session = session;
@@ -74,7 +76,7 @@ export class Link {
     socket.on('close', (code) =>
       inbox.enqueue(() => handlers.onClosed(this.#closeReason ?? `the connection was closed with code ${code}`)),
     );
-    keepAlive(socket, fastKeepAlive(pingMs), (reason) => {
+    keepAlive(socket, fastKeepAlive(pingMs, waitsForPing), (reason) => {
       this.#wasSilent = true;
       this.#closeReason ??= reason;
     });

@@ -288,7 +288,7 @@ export class Transport {
     const link: Link = new Link(
       socket,
       session,
-      { inbox: this.#inbox, rateLimit, pingMs: this.#pingMs },
+      { inbox: this.#inbox, rateLimit, pingMs: this.#pingMs, waitsForPing: peer.id < this.#self.id },
       {
         onFrame: (frame, arrived) => {
           const reason = findImplausibility(

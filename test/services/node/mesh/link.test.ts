@@ -56,12 +56,26 @@ describe('a link', () => {
     expect(socket.pings).toBe(1);
   });
 
+  it('that waits for a ping sends its own only in the last interval', () => {
+    const other = new FakeSocket();
+    const resources = { inbox, rateLimit: new TokenBucket(trueNow()), pingMs: 500, waitsForPing: true };
+    new Link(other.socket, { peer: 1, incarnation: 1 }, resources, { onClosed: () => undefined });
+    for (let i = 0; i < 5; i++) {
+      vi.advanceTimersByTime(1_000);
+      other.emit('ping');
+    }
+    expect(other.pings).toBe(0);
+    vi.advanceTimersByTime(1_500);
+    expect(other.pings).toBe(1);
+    other.terminate();
+  });
+
   it('closes after three silent intervals, and reports that once', () => {
     vi.advanceTimersByTime(1_500);
     expect(closed).toEqual([]);
     vi.advanceTimersByTime(500);
     inbox.handleWaiting();
-    expect(closed).toEqual(['it sent nothing and answered none of 2 pings']);
+    expect(closed).toEqual(['it sent nothing and answered no ping for 1.5 s']);
     vi.advanceTimersByTime(5_000);
     expect(closed).toHaveLength(1);
   });
