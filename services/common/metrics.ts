@@ -22,6 +22,9 @@ type Labels = Readonly<Record<string, string>>;
 /** Returns whole lines in Prometheus's text format. */
 export type MetricText = () => Promise<string>;
 
+/** Reading the standard metrics costs more than the rest of a scrape, and Prometheus scrapes every second. */
+const processMetricsAgeMs = 5_000;
+
 /**
  * Starts to collect the standard `process_*` and `nodejs_*` metrics. The event loop is sampled a tenth as often as by
  * default, to save CPU time.
@@ -29,7 +32,12 @@ export type MetricText = () => Promise<string>;
 export function startProcessMetrics(): MetricText {
   const register = new Registry();
   collectDefaultMetrics({ register, eventLoopMonitoringPrecision: 100, eventLoopUtilizationTimeout: 1_000 });
-  return () => register.metrics();
+  let last: { readonly atMs: number; readonly text: Promise<string> } | undefined;
+  return () => {
+    const atMs = performance.now();
+    if (last === undefined || atMs - last.atMs >= processMetricsAgeMs) last = { atMs, text: register.metrics() };
+    return last.text;
+  };
 }
 
 /**
