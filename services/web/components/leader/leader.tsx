@@ -8,7 +8,7 @@ import { killCommand, type OperatorCommand, restartCommand, resumeCommand } from
 import { findHostRestart } from '../../data/control/host-restart.ts';
 import { operatorCapabilities } from '../../data/control/operator.ts';
 import { hueOf, nameOf, store } from '../../data/state/model.ts';
-import { usePlayhead } from '../../data/state/use-playhead.ts';
+import { useMovement, usePlayhead } from '../../data/state/use-playhead.ts';
 import { CommandButton, formatAge, Picture, useCoarseInstant, useIsWatching } from '../pictures/picture.tsx';
 import { Crown, statusIcons } from '../widgets/icons.tsx';
 import { useSize } from '../widgets/use-size.ts';
@@ -112,6 +112,7 @@ function Members({ state, chosen, choose }: MembersProps) {
   )
     .split(',')
     .map(Number);
+  useMovement(timeouts.some((left) => left >= 0));
   const down = revivableMembersOf(state);
   const isNamed = members.length <= maxNamed;
   const size = members.length <= maxFew ? 'few' : isNamed ? 'many' : 'crowd';

@@ -71,16 +71,19 @@ function PlayheadTime() {
     let refreshedMs = 0;
     let lastSnapshot: unknown;
     let moved = 0;
-    return everyFrame((nowMs) => {
-      const snapshot = store.shown.peek();
-      const isDue = playback.motion.peek() === 'live' ? snapshot !== lastSnapshot : nowMs - refreshedMs >= refreshMs;
-      if (!isDue && moved === playback.moved.peek()) return;
-      moved = playback.moved.peek();
-      refreshedMs = nowMs;
-      lastSnapshot = snapshot;
-      const atUs = playback.at(nowMs);
-      shown.value = { atUs, behindUs: playback.live(nowMs) - atUs };
-    });
+    return everyFrame(
+      (nowMs) => {
+        const snapshot = store.shown.peek();
+        const isDue = playback.motion.peek() === 'live' ? snapshot !== lastSnapshot : nowMs - refreshedMs >= refreshMs;
+        if (!isDue && moved === playback.moved.peek()) return;
+        moved = playback.moved.peek();
+        refreshedMs = nowMs;
+        lastSnapshot = snapshot;
+        const atUs = playback.at(nowMs);
+        shown.value = { atUs, behindUs: playback.live(nowMs) - atUs };
+      },
+      { moves: false },
+    );
   }, []);
   const { atUs, behindUs } = shown.value;
   const isFinished = runProgress.isOver && runProgress.seenUs >= runProgress.uptoUs;

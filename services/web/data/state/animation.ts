@@ -8,6 +8,8 @@ import { store } from './model.ts';
 type Painter = (nowMs: number) => void;
 
 const painters = new Set<Painter>();
+/** Those that draw a movement. The others only look whether something has changed, which needs fewer frames. */
+const movers = new Set<Painter>();
 /** The frame interval in live mode. Nothing moves by more than five pixels in this time. */
 const liveMs = 40;
 /**
@@ -63,7 +65,11 @@ function runFrame(nowMs: number): void {
   else requestFrame();
 }
 
-const liveDelayMs = (): number => Math.min(Math.max(liveMs, costMs / maxTimeShare), 1_000 / minFps) - displayMs;
+function liveDelayMs(): number {
+  const slowestMs = 1_000 / minFps;
+  const intervalMs = movers.size === 0 ? slowestMs : Math.min(Math.max(liveMs, costMs / maxTimeShare), slowestMs);
+  return intervalMs - displayMs;
+}
 
 /** Whether frames are so expensive that the frame rate is below half of normal. */
 export const isThrottled = (): boolean =>
@@ -97,11 +103,13 @@ effect(() => {
 });
 
 /** Calls `paint` on every frame. Returns a function that stops it. */
-export function everyFrame(paint: Painter): () => void {
+export function everyFrame(paint: Painter, { moves = true } = {}): () => void {
   painters.add(paint);
+  if (moves) movers.add(paint);
   requestRepaint();
   return () => {
     painters.delete(paint);
+    movers.delete(paint);
   };
 }
 

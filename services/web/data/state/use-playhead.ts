@@ -18,12 +18,20 @@ export function usePlayhead<T extends string | number | boolean>(
   const result = useMemo(() => signal(read(store.playback.at(performance.now()))), dependencies);
   useLayoutEffect(
     () =>
-      everyFrame((nowMs) => {
-        result.value = read(store.playback.at(nowMs));
-      }),
+      everyFrame(
+        (nowMs) => {
+          result.value = read(store.playback.at(nowMs));
+        },
+        { moves: false },
+      ),
     [result],
   );
   return result.value;
+}
+
+/** Keeps the full frame rate while a result of `usePlayhead` is drawn as a movement. */
+export function useMovement(isMoving: boolean): void {
+  useLayoutEffect(() => (isMoving ? everyFrame(() => undefined) : undefined), [isMoving]);
 }
 
 /**
