@@ -11,21 +11,21 @@ const c2 = 0xab0e9789;
 const c3 = 0x38b34ae5;
 const c4 = 0xa1e38b93;
 
-/** Hashes the first `count` of these 32-bit words. */
-export function murmurHash(words: readonly number[], count: number): Hash {
-  const wordAt = (index: number): number => (index < count ? (words[index] as number) : 0);
+/** Hashes these 32-bit words from the index `start` up to, but without, `end`. */
+export function murmurHash(words: readonly number[], start: number, end: number): Hash {
+  const wordAt = (index: number): number => (index < end ? (words[index] as number) : 0);
   let h1 = 0;
   let h2 = 0;
   let h3 = 0;
   let h4 = 0;
-  let at = 0;
-  for (; at + 4 <= count; at += 4) {
+  let at = start;
+  for (; at + 4 <= end; at += 4) {
     h1 = stir(h1 ^ scramble(wordAt(at), c1, 15, c2), 19, h2, 0x561ccd1b);
     h2 = stir(h2 ^ scramble(wordAt(at + 1), c2, 16, c3), 17, h3, 0x0bcaa747);
     h3 = stir(h3 ^ scramble(wordAt(at + 2), c3, 17, c4), 15, h4, 0x96cd1c35);
     h4 = stir(h4 ^ scramble(wordAt(at + 3), c4, 18, c1), 13, h1, 0x32ac3b17);
   }
-  const bytes = 4 * count;
+  const bytes = 4 * (end - start);
   const [a, b, c, d] = combine(
     h1 ^ scramble(wordAt(at), c1, 15, c2) ^ bytes,
     h2 ^ scramble(wordAt(at + 1), c2, 16, c3) ^ bytes,

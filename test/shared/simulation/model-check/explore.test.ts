@@ -46,6 +46,11 @@ describe('a fingerprint', () => {
     const objects = [{}, { a: 'b' }, { ab: '' }, { a: {}, b: 1 }, { a: { b: 1 } }];
     const states = [...scalars, ...lists, ...objects, new Set([3]), new Map([[3, 1]]), new Map([[3, 2]])];
     expect(new Set(states.map((state) => fingerprintOf(state).join())).size).toBe(states.length);
+    const asParts = () => states.map((state) => fingerprintOf({ nodes: [state, states[0]] }).join());
+    expect(new Set(asParts()).size).toBe(states.length);
+    expect(asParts()).toEqual(
+      states.map((state) => fingerprintOf({ nodes: structuredClone([state, states[0]]) }).join()),
+    );
   });
 
   it('is compared in all of its words', () => {
@@ -63,6 +68,7 @@ describe('a fingerprint', () => {
     [11, [-1219933768, 1524642849, -624321695, -2122501574]],
   ])('is MurmurHash3, for %i words', (count, expected) => {
     const words = Array.from({ length: 12 }, (_, i) => (i + 1) * (-1) ** i * 123_456_789);
-    expect(murmurHash(words, count)).toEqual(expected);
+    expect(murmurHash(words, 0, count)).toEqual(expected);
+    expect(murmurHash([9, ...words], 1, count + 1)).toEqual(expected);
   });
 });
