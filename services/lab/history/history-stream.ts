@@ -18,6 +18,7 @@ import {
 } from '../../../shared/histories/file/history-reader.ts';
 import { HistorySurvey } from '../../../shared/histories/replay/survey.ts';
 import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { isWireEvent } from '../../../shared/runtime/wire/events.ts';
 import { usageFailure } from '../../common/cli/failure.ts';
 import { type LongTask, runLongTask } from '../../common/cli/long-task.ts';
 import { withSmallHeap } from '../../common/engine.ts';
@@ -122,7 +123,7 @@ async function scan(
 /** Whether the line is really invalid depends on the header, which is known only after the last line. */
 function tryToReadEvent(line: Line): HistoryEvent | undefined {
   try {
-    return readEvent(line);
+    return readEvent(line, {}, isWireEvent);
   } catch (error) {
     if (error instanceof LineError) return undefined;
     throw error;

@@ -214,9 +214,17 @@ const migrate = (fields: Fields, { lacksFields }: HistoryHeader): Fields =>
 export const rereadEvent = (text: string, header: HistoryHeader = {}): HistoryEvent =>
   migrate(JSON.parse(text), header) as HistoryEvent;
 
-/** Throws a `LineError` if the line is not a valid event. */
-export function readEvent({ number, fields }: Line, header: HistoryHeader = {}): HistoryEvent {
+/**
+ * Throws a `LineError` if the line is not a valid event. What `isSurelyValid` accepts is not validated again. The web
+ * UI has no such test, because it may not compile schemas.
+ */
+export function readEvent(
+  { number, fields }: Line,
+  header: HistoryHeader = {},
+  isSurelyValid?: (event: Fields) => boolean,
+): HistoryEvent {
   const event = migrate(fields, header);
+  if (isSurelyValid?.(event)) return event as HistoryEvent;
   const schema = (header.lacksFields ? schemasOfVersion1 : schemas).get(event.kind);
   if (schema === undefined)
     throw notAnEvent(

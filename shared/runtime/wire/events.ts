@@ -41,6 +41,9 @@ const compiledEvent = cacheByKind<z.ZodType, (messageKind: unknown) => z.ZodType
 const compiledSchemaOf = (value: unknown): z.ZodType | undefined =>
   compiledEvent(fieldOf(value, 'kind'))?.(fieldOf(fieldOf(value, 'message'), 'kind'));
 
+/** A quick test for the readers of long histories. It gives no reason, and also refuses what only a file may hold. */
+export const isWireEvent = (value: unknown): boolean => compiledSchemaOf(value)?.safeParse(value).success === true;
+
 export type EventRead =
   | { readonly ok: true; readonly event: HistoryEvent }
   | { readonly ok: false; readonly kind: string; readonly why: string };
