@@ -2,12 +2,12 @@
  * Measures one `lockstep check` as a user runs it: its real time, and the peak memory of all its processes together.
  */
 import { spawnSync } from 'node:child_process';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import { exitCodes, Failure } from '../../services/common/cli/failure.ts';
-import { packageFolder } from '../../services/common/package.ts';
 import { commandFromWords, planSpawn } from '../../services/common/program/command.ts';
 import { withTemporaryFolder } from '../../services/common/user-files/temporary-folder.ts';
 import { explainExit, startChild } from '../../services/lab/runner/child.ts';
+import type { Checkout } from './checkout/checkout.ts';
 import { measurePeakMegabytes } from './memory.ts';
 
 export interface CheckMeasurement {
@@ -25,18 +25,13 @@ export function describeInterpreter(command: readonly string[]): string | null {
   return status === 0 ? `${stdout.trim()} (${file})` : null;
 }
 
-export const measureCheck = (assignment: string, command: readonly string[]): Promise<CheckMeasurement> =>
+export const measureCheck = (
+  checkout: Checkout,
+  assignment: string,
+  command: readonly string[],
+): Promise<CheckMeasurement> =>
   withTemporaryFolder('bench', async (folder) => {
-    const args = [
-      join(packageFolder, 'services/lab/lockstep.cjs'),
-      'check',
-      assignment,
-      '--json',
-      '--failures',
-      folder,
-      '--',
-      ...command,
-    ];
+    const args = [checkout.entry, 'check', assignment, '--json', '--failures', folder, '--', ...command];
     const child = startChild(process.execPath, args);
     const peakMegabytes = await measurePeakMegabytes(child.pid, 'Pss', child.result);
     const result = await child.result;

@@ -5,9 +5,11 @@
 
 import { Argument, type Command } from 'commander';
 import { exitCodes, Failure } from '../../../services/common/cli/failure.ts';
+import { packageFolder } from '../../../services/common/package.ts';
 import { formatTable } from '../../../shared/core/text/table.ts';
 import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
 import { type CheckMeasurement, describeInterpreter, measureCheck } from '../check.ts';
+import { openCheckout } from '../checkout/checkout.ts';
 import type { BenchObserver } from '../subject.ts';
 import { formatMachine } from './machine.ts';
 import { runBenchmark } from './run-benchmark.ts';
@@ -16,6 +18,7 @@ import { runBenchmark } from './run-benchmark.ts';
 const limits = { passingSeconds: 30, passingMegabytes: 500, failingSeconds: 5 } as const;
 
 interface Flags {
+  readonly checkout?: string;
   readonly failing?: string;
   readonly json?: boolean;
 }
@@ -32,6 +35,7 @@ export function registerCheckBench(bench: Command): void {
     .addArgument(new Argument('<assignment>', 'the assignment that the program solves').choices(assignmentNames))
     .argument('<command...>', 'the command of a program that passes')
     .option('--failing <command>', 'also measure a program that fails the first stage, such as the skeleton')
+    .option('--checkout <folder>', 'a checkout of Lockstep, with its dependencies installed (default: this one)')
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchCheck);
 }
@@ -39,30 +43,33 @@ export function registerCheckBench(bench: Command): void {
 /** A program is `null` if it was not measured. */
 type Programs = Readonly<Record<'passing' | 'failing', CheckMeasurement | null>>;
 
-async function benchCheck(assignment: string, command: readonly string[], { failing, json }: Flags): Promise<void> {
+async function benchCheck(assignment: string, command: readonly string[], flags: Flags): Promise<void> {
+  const { checkout: path = packageFolder, failing, json } = flags;
+  const checkout = openCheckout(path);
   const interpreter = describeInterpreter(command);
   await runBenchmark<Programs>({
     json,
     empty: { passing: null, failing: null },
-    measure: (observer) => measurePrograms(assignment, command, failing, observer),
+    measure: (observer) =>
+      measurePrograms((words) => measureCheck(checkout, assignment, words), command, failing, observer),
     toJson: (programs) => ({ assignment, interpreter, limits, ...programs }),
     toLines: (programs) => formatReport(assignment, interpreter, programs),
   });
 }
 
 async function measurePrograms(
-  assignment: string,
+  measure: (command: readonly string[]) => Promise<CheckMeasurement>,
   command: readonly string[],
   failingCommand: string | undefined,
   observer: BenchObserver<Programs>,
 ): Promise<Programs> {
   observer.show('checking the program that fails');
-  const failing = failingCommand === undefined ? null : await measureCheck(assignment, [failingCommand]);
+  const failing = failingCommand === undefined ? null : await measure([failingCommand]);
   if (failing?.stages[0]?.status === 'passed')
     throw new Failure('the program of --failing passes the first stage', exitCodes.usage);
   observer.update({ passing: null, failing });
   observer.show('checking the program that passes');
-  const passing = await measureCheck(assignment, command);
+  const passing = await measure(command);
   const failed = passing.stages.find(({ status }) => status !== 'passed');
   if (failed !== undefined)
     throw new Failure(`the program fails the stage ${failed.name}, and the benchmark needs one that passes`);

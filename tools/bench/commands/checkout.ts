@@ -1,8 +1,9 @@
-/** The benchmarks `idle`, `startup`, `memory` and `cores`, which measure a checkout through its command line. */
+/** The benchmarks that measure a checkout through its command line. */
 import { type Command, Option } from 'commander';
 import { integerIn } from '../../../services/common/cli/options.ts';
 import { packageFolder } from '../../../services/common/package.ts';
 import { openCheckout } from '../checkout/checkout.ts';
+import { measureCommands } from '../checkout/commands.ts';
 import { measureCores } from '../checkout/cores.ts';
 import { addSample, type Figure, formatFigures, type Measuring } from '../checkout/figures.ts';
 import { type IdlePlan, measureIdle } from '../checkout/idle.ts';
@@ -34,6 +35,9 @@ export function registerCheckoutBenches(bench: Command): void {
     integerIn(1, 100),
     5,
   );
+  addBench(bench, 'commands', 'the wall time of commands on small and large inputs', measureCommands)
+    .option('--runs <n>', 'runs per command and size', integerIn(1, 100), 3)
+    .option('--only <text>', 'only the commands whose name contains this');
   addBench(bench, 'memory', 'the peak memory of a simulated run, its replay and its report', measureMemory).option(
     '--seconds <n>',
     'simulated time; a second run is ten times as long',
