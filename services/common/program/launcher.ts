@@ -13,6 +13,8 @@ import type { Request, ThreadData } from './thread.ts';
 export interface LauncherOptions extends Partial<ProgramContext> {
   /** Polled while `ask` waits. Once it returns true, every program is ended and `ask` throws. */
   readonly isCancelled?: () => boolean;
+  /** From `startProgramThread`, for a caller that starts it before the command is known. */
+  readonly thread?: Worker;
 }
 
 export interface ProgramLauncher {
@@ -33,22 +35,21 @@ const sliceMs = 50;
 /** How long to wait for the worker thread, which needs about a second to explain a timeout or to close. */
 const threadTimeoutMs = 30_000;
 
+export function startProgramThread(): Worker {
+  const file = new URL(`./thread${extname(import.meta.url)}`, import.meta.url);
+  const thread = new Worker(file, { execArgv: [], resourceLimits: { maxYoungGenerationSizeMb: 2 } });
+  thread.unref();
+  return thread;
+}
+
 /** If the command cannot be started, the first `ask` throws an error with `wrongCommand`. */
 export function createProgramLauncher(command: ProgramCommand, options: LauncherOptions = {}): ProgramLauncher {
-  const { cwd = process.cwd(), isCancelled = () => false } = options;
+  const { cwd = process.cwd(), isCancelled = () => false, thread = startProgramThread() } = options;
   const replies = new Int32Array(new SharedArrayBuffer(4));
   const { port1: port, port2 } = new MessageChannel();
   const plan = planSpawn(command, { ...options, cwd });
   const forkPlan = planForkServer(plan);
-  const workerData: ThreadData = { plan, forkPlan, port: port2, replies };
-  const file = new URL(`./thread${extname(import.meta.url)}`, import.meta.url);
-  const thread = new Worker(file, {
-    workerData,
-    transferList: [port2],
-    execArgv: [],
-    resourceLimits: { maxYoungGenerationSizeMb: 2 },
-  });
-  thread.unref();
+  thread.postMessage({ plan, forkPlan, port: port2, replies } satisfies ThreadData, [port2]);
   let threadError: Error | undefined;
   thread.on('error', (error: Error) => {
     threadError = error;

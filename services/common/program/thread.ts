@@ -2,12 +2,14 @@
  * The worker thread that owns the child processes and their pipes. `launcher.ts` sends it requests, and sleeps until it
  * replies.
  */
+import { once } from 'node:events';
 import { flushCompileCache } from 'node:module';
-import { type MessagePort, workerData } from 'node:worker_threads';
+import { type MessagePort, parentPort } from 'node:worker_threads';
 import { Child, type Outcome } from './child.ts';
 import type { SpawnPlan } from './command.ts';
 import { startGuard } from './process-group.ts';
 
+/** The first message. */
 export interface ThreadData {
   readonly plan: SpawnPlan;
   readonly forkPlan: SpawnPlan | undefined;
@@ -23,7 +25,7 @@ export type Request =
   | { readonly type: 'timeout'; readonly id: number; readonly timeoutMs: number }
   | { readonly type: 'close' };
 
-const { plan, forkPlan, port, replies } = workerData as ThreadData;
+const [{ plan, forkPlan, port, replies }] = (await once(parentPort as MessagePort, 'message')) as [ThreadData];
 const guard = startGuard();
 const running = new Set<Child>();
 const byId = new Map<number, Child>();

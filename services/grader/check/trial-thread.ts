@@ -12,7 +12,7 @@ import { findBuiltInDraw } from '../../../shared/teaching/assignments/stages/bui
 import { playTrial } from '../../../shared/teaching/assignments/trial.ts';
 import type { Failure, Trial, TrialOptions, TrialResult } from '../../../shared/teaching/assignments/types.ts';
 import type { ProgramCommand, ProgramContext } from '../../common/program/command.ts';
-import { createProgramLauncher, LateAnswerError } from '../../common/program/launcher.ts';
+import { createProgramLauncher, LateAnswerError, startProgramThread } from '../../common/program/launcher.ts';
 
 export interface ProgramSettings extends TrialOptions, ProgramContext {
   readonly command: ProgramCommand;
@@ -46,9 +46,10 @@ class Cancelled extends Error {}
  */
 const maxMegabytesPerProcess = 16;
 
+const thread = startProgramThread();
 const [{ program, retriesLate, closing }] = (await once(parentPort as MessagePort, 'message')) as [ThreadSettings];
 const isCancelled = (): boolean => Atomics.load(closing, 0) === 1;
-const launcher = createProgramLauncher(program.command, { ...program, isCancelled });
+const launcher = createProgramLauncher(program.command, { ...program, isCancelled, thread });
 
 /** The node and the input of the step that was late in the current trial. */
 let lateStep: string | undefined;
