@@ -13,6 +13,7 @@ import { startSimulated } from '../../test/helpers/browser/simulated.ts';
 import { serveSite } from '../../test/helpers/browser/site.ts';
 import { buildWebUi } from '../web-builds.ts';
 import type { PageMeasurement } from './page-measurements.ts';
+import { timeViews } from './page-views.ts';
 
 /** Garbage collection and compilation come in bursts. One minute includes several of them. */
 const watchedMs = 60_000;
@@ -334,9 +335,16 @@ const once = `
   });
 `;
 
+async function views(browser: Browser, trials: number): Promise<void> {
+  const times = new Map<string, number[]>();
+  for (let i = 0; i < trials; i += 1) await timeViews(browser, (label, ms) => times.getOrInsert(label, []).push(ms));
+  for (const [label, values] of times) report(label, formatStats(values));
+}
+
 const measurements: Readonly<Record<PageMeasurement, (browser: Browser, trials: number) => Promise<void>>> = {
   tab,
   exercise,
+  views,
   calm: (browser) => calm(browser),
   apart,
   crowd,

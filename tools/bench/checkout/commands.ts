@@ -42,10 +42,17 @@ const commands: Readonly<Record<string, (size: number) => readonly string[]>> = 
   grade: () => ['grade', 'bully', 'class', '--trust', '--seed', '1', '--', 'python3', 'bully.py'],
 };
 
+export const scenarioOfSize = (size: number): string => `lockstep: 1
+name: bench
+nodes: 5
+election: bully
+mutex: central
+span: ${30 * size}s
+timeline: [10s kill master, 20s restart master]
+`;
+
 function writeInputs(folder: string, size: number, library: string): void {
-  const faults = '[10s kill master, 20s restart master]';
-  const scenario = `lockstep: 1\nname: bench\nnodes: 5\nelection: bully\nmutex: central\nspan: ${30 * size}s\ntimeline: ${faults}\n`;
-  writeFileSync(join(folder, 'scenario.yaml'), scenario);
+  writeFileSync(join(folder, 'scenario.yaml'), scenarioOfSize(size));
   for (let student = 0; student < size; student++) {
     const submission = join(folder, 'class', `${student}`);
     mkdirSync(submission, { recursive: true });
