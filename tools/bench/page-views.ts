@@ -4,7 +4,7 @@ import { openPage } from '../../test/helpers/browser/chromium.ts';
 import { walkLesson } from '../../test/helpers/browser/lesson-walk.ts';
 import { showView } from '../../test/helpers/browser/navigation.ts';
 import { serveSite } from '../../test/helpers/browser/site.ts';
-import { scenarioOfSize } from './checkout/commands.ts';
+import { scenarioOfSize } from './sized-scenario.ts';
 
 const views = ['Clocks', 'Elections', 'Lock', 'Cluster', 'Verdicts', 'History', 'Overview', 'Scenarios'];
 

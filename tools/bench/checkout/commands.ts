@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { packageFolder } from '../../../services/common/package.ts';
 import { withTemporaryFolder } from '../../../services/common/user-files/temporary-folder.ts';
 import { startChild } from '../../../services/lab/runner/child.ts';
+import { scenarioOfSize } from '../sized-scenario.ts';
 import { systemEnvironment, waitForSuccess } from './checkout.ts';
 import type { Measuring } from './figures.ts';
 
@@ -41,15 +42,6 @@ const commands: Readonly<Record<string, (size: number) => readonly string[]>> = 
   check: (n) => ['check', 'bully', '--seeds', `${2 * n}`, '--', 'python3', 'class/0/bully.py'],
   grade: () => ['grade', 'bully', 'class', '--trust', '--seed', '1', '--', 'python3', 'bully.py'],
 };
-
-export const scenarioOfSize = (size: number): string => `lockstep: 1
-name: bench
-nodes: 5
-election: bully
-mutex: central
-span: ${30 * size}s
-timeline: [10s kill master, 20s restart master]
-`;
 
 function writeInputs(folder: string, size: number, library: string): void {
   writeFileSync(join(folder, 'scenario.yaml'), scenarioOfSize(size));
