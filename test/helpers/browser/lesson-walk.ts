@@ -12,8 +12,8 @@ export async function walkLesson(page: Page, visit: (step: ShownStep) => Promise
   const panel = page.locator('.lesson');
   for (let number = 1, label = ''; label !== 'Done'; number += 1) {
     await panel.locator('h2 .soft', { hasText: new RegExp(`^${number} of`) }).waitFor();
-    label = await panel.locator('.onwards', { hasText: /^(Next|Skip the question|Done)$/ }).textContent();
-    await visit({ number, text: await panel.locator('.said').textContent() });
+    label = (await panel.locator('.onwards', { hasText: /^(Next|Skip the question|Done)$/ }).textContent()) ?? '';
+    await visit({ number, text: (await panel.locator('.said').textContent()) ?? '' });
     await page.keyboard.press(label === 'Done' ? 'Escape' : 'PageDown');
   }
   await panel.waitFor({ state: 'detached' });
