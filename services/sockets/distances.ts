@@ -15,6 +15,15 @@ export function measureRange({ precisionUs, mayBeRounded }: PrintedTime, aheadUs
   return { lowUs: aheadUs - (mayBeRounded ? precisionUs / 2 : 0), highUs: aheadUs + precisionUs };
 }
 
+/** Threads and timers are this late even on an idle computer. A timer of Windows has a tick of 15.6 ms. */
+export const usualErrorUs = 30_000;
+
+/** Whether `time` can be the present reading of the clock that is `aheadOfMeanUs` ahead of the mean. */
+export function showsClock(time: PrintedTime, aheadOfMeanUs: number): boolean {
+  const { lowUs, highUs } = measureRange(time, time.aheadOfMeanUs - aheadOfMeanUs);
+  return lowUs <= usualErrorUs && highUs >= -usualErrorUs;
+}
+
 const roundAsShown = (us: number): number => Number((us / 1e6).toFixed(3)) * 1e6;
 
 /** How far apart the earliest and the latest of two or more times can be. A reader gets the same from the shown numbers. */

@@ -20,6 +20,8 @@ function describeMissing(module: string, { python }: Context): string {
 
 const texts = {
   'missing-module': describeMissing,
+  'own-package': (folder) =>
+    `Python has not searched your working folder for ${folder}. Put PYTHONPATH=. before the file, as in "PYTHONPATH=. ${folder}/main.py".`,
   crash: (error) => `It has crashed with ${error}. Its traceback names the line to look at.`,
   'python-2': (error) =>
     `It has crashed with ${error}. Python 2 accepts such code, but Lockstep runs only Python 3. Rewrite the line that is shown above.`,

@@ -47,6 +47,8 @@ export class RunningProgram {
   readonly ready = Promise.withResolvers<void>();
   /** The exit code or the signal, and `null` if Lockstep has stopped the program. */
   readonly ended: Promise<number | string | null>;
+  /** The ids of the process and of its children, if they have bound or connected a socket. */
+  readonly networkPids = new Set<number>();
   stop: Stop | undefined;
   #hasEnded = false;
   #startTimer: NodeJS.Timeout | undefined;

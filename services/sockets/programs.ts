@@ -62,28 +62,30 @@ function splitProgram(text: string): readonly [file: string, args: readonly stri
   );
 }
 
+/** Each process has a list in `words`. Its name gets only those that tell it from another process of that name. */
+function addDifferingWords(given: readonly string[], words: readonly (readonly string[])[]): readonly string[] {
+  let names = given;
+  for (let at = 0; words.some(({ length }) => at < length); at++) {
+    const parts = words.map((own) => own[at]?.slice(0, 20) ?? '');
+    names = names.map((name, i, all) =>
+      all.some((other, j) => other === name && parts[j] !== parts[i]) ? `${name} ${parts[i]}`.trim() : name,
+    );
+  }
+  return names;
+}
+
 export function readPrograms(texts: readonly string[], offsets: readonly Duration[] | undefined): readonly Program[] {
   const commands = texts.map(splitCommand);
   if (offsets !== undefined && offsets.length !== texts.length)
     throw usageFailure(
       `--offsets has ${pluralise(offsets.length, 'value')} for ${pluralise(texts.length, 'process', 'processes')}. Give one for each process, in the same order.`,
     );
-  // A name has no more parts than it needs to differ from the others.
-  const extend = (names: readonly string[], part: (index: number) => string): readonly string[] =>
-    names.map((name, i) => (names.indexOf(name) === names.lastIndexOf(name) ? name : `${name} ${part(i)}`.trim()));
   const stems = commands.map(({ file }) => basename(file).slice(0, -3));
-  const withArgs = extend(stems, (i) => commands[i]?.args.join(' ').slice(0, 20) ?? '');
-  const assignments = commands.map(({ variables }) => Object.entries(variables).map((pair) => pair.join('=')));
-  const isCommon = (assignment: string): boolean => assignments.every((each) => each.includes(assignment));
-  const withVariables = extend(
-    withArgs,
-    (i) =>
-      assignments[i]
-        ?.filter((each) => !isCommon(each))
-        .join(' ')
-        .slice(0, 20) ?? '',
-  );
-  const names = extend(withVariables, (i) => `#${i + 1}`);
+  const names = [
+    commands.map(({ args }) => args),
+    commands.map(({ variables }) => Object.entries(variables).map((pair) => pair.join('='))),
+    commands.map((_, i) => [`#${i + 1}`]),
+  ].reduce(addDifferingWords, stems);
   return commands.map((command, i) => ({
     name: printable(names[i] ?? command.file),
     ...command,

@@ -4,12 +4,13 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { z } from 'zod';
 
+const pid = z.int();
 const socket = { protocol: z.enum(['tcp', 'udp']), real: z.int() };
 const request = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal(['start', 'await-end']) }),
   z.object({ kind: z.literal('look-up'), host: z.string() }),
-  z.object({ kind: z.literal('bind'), ...socket, host: z.string(), port: z.int(), isShared: z.boolean() }),
-  z.object({ kind: z.literal('route'), ...socket, host: z.string(), port: z.int() }),
+  z.object({ kind: z.literal('bind'), ...socket, pid, host: z.string(), port: z.int(), isShared: z.boolean() }),
+  z.object({ kind: z.literal('route'), ...socket, pid, host: z.string(), port: z.int() }),
   z.object({ kind: z.literal('listen'), ...socket, backlog: z.int(), backlogNumber: z.int(), isShared: z.boolean() }),
   z.object({ kind: z.literal(['name', 'find', 'close']), ...socket }),
   z.object({ kind: z.literal('late'), lateUs: z.int() }),
@@ -22,6 +23,7 @@ const request = z.discriminatedUnion('kind', [
       'lost-listener',
       'short-timeout',
       'missing-module',
+      'own-package',
       'python-2',
       'other-folder',
       'refused',

@@ -3,11 +3,16 @@ import { join } from 'node:path';
 import { formatTable } from '../../shared/core/text/table.ts';
 import { mean } from '../../shared/core/time.ts';
 import { dockerFolder, isInstalled } from '../common/package.ts';
-import { finestUs, formatRange, formatSeconds, measureRange, measureSpread, type Range } from './distances.ts';
+import {
+  finestUs,
+  formatRange,
+  formatSeconds,
+  measureRange,
+  measureSpread,
+  type Range,
+  usualErrorUs,
+} from './distances.ts';
 import type { Outcome, Setup } from './run.ts';
-
-/** Threads and timers are this late even on an idle computer. A timer of Windows has a tick of 15.6 ms. */
-const usualErrorUs = 30_000;
 
 const chapter = isInstalled ? join(dockerFolder, 'docs', '2-clocks.md') : 'docs/2-clocks.md';
 
@@ -48,6 +53,18 @@ function describeSpread({ programs }: Setup, results: readonly Result[]): string
   return `These times are ${after} apart. The clocks of these processes began ${before} apart.`;
 }
 
+/** Times that disagree say nothing about a program that prints its uncorrected clock after its result. */
+function describeUncorrected({ programs }: Setup, outcome: Outcome, results: readonly Result[]): readonly string[] {
+  if (measureSpread(results.map(({ fromMean }) => fromMean)).lowUs <= usualErrorUs) return [];
+  return programs.flatMap(({ name }, i) => {
+    const other = outcome.lastOtherTimes[i];
+    if (other === undefined || other === outcome.lastTimes[i]) return [];
+    const fromFirst = `${formatRange(measureRange(other, other.aheadOfFirstUs))} from ${programs[0]?.name}`;
+    const fromMean = `${formatRange(measureRange(other, other.aheadOfMeanUs))} from the mean`;
+    return `The last time of ${name} is its uncorrected clock. An earlier time, ${other.text}, is ${fromFirst} and ${fromMean}.`;
+  });
+}
+
 function describeOffsets({ programs }: Setup): readonly string[] {
   if (new Set(programs.map(({ clockErrorUs }) => clockErrorUs)).size === 1) return [];
   const zeros = programs.map(() => '0s').join(',');
@@ -70,6 +87,7 @@ export function formatResults(setup: Setup, outcome: Outcome): readonly string[]
     'The last time that each process has printed:',
     ...formatTable([['  Process', 'from its own clock', `from ${first}`, 'from the mean', 'precision'], ...rows]),
     describeSpread(setup, results),
+    ...describeUncorrected(setup, outcome, results),
     ...describeOffsets(setup),
     ...(lateUs > usualErrorUs ? [`This computer was busy: a message arrived ${formatLength(lateUs)} late.`] : []),
     `How to read the table: ${chapter}#read-the-result`,

@@ -6,10 +6,11 @@ import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { describeDuration } from '../../shared/core/text/duration.ts';
 import { printable } from '../../shared/core/text/printable.ts';
-import type { Duration } from '../../shared/core/time.ts';
+import { type Duration, mean } from '../../shared/core/time.ts';
 import { wallNow } from '../common/clock.ts';
 import { startGuard } from '../common/program/process-group.ts';
 import { AddressBook, lookUp } from './addresses.ts';
+import { showsClock } from './distances.ts';
 import type { Fault } from './faults.ts';
 import { type Input, LineInput } from './input.ts';
 import { type Cause, describeCause } from './notes.ts';
@@ -51,11 +52,15 @@ export interface Outcome {
   readonly hasCrash: boolean;
   /** For each process, the last time that it has printed. */
   readonly lastTimes: readonly (PrintedTime | undefined)[];
+  /** For each process, the last time that it has printed and that was not its own clock. */
+  readonly lastOtherTimes: readonly (PrintedTime | undefined)[];
   /** The most by which a message has exceeded its delay. */
   readonly lateUs: number;
 }
 
 const maxNotesOfCause = 5;
+/** `accept()` returns after three delays. A server then gets this long to take note of its client. */
+const acceptMs = 500;
 
 export class SocketRun {
   readonly #setup: Setup;
@@ -68,11 +73,14 @@ export class SocketRun {
   readonly #notes = new Map<string, Set<string>>();
   readonly #crashed = new Set<number>();
   readonly #lastTimes: (PrintedTime | undefined)[];
+  readonly #lastOtherTimes: (PrintedTime | undefined)[] = [];
   /** For each process that no datagram was sent to: the ports at which its own have found nobody. */
   readonly #missedPorts: Map<number, Set<number>>;
   /** The processes that are running, or that will or may be restarted. The run ends when there is none. */
   readonly #awaited = new Set<RunningProgram | Fault | number>();
   readonly #end = Promise.withResolvers<Outcome['endedBy']>();
+  /** Resolved when all processes have started, and have had the time to connect. */
+  readonly #connected = Promise.withResolvers<void>();
   readonly #guard = startGuard();
   readonly #startUs = wallNow();
   #server!: RequestServer;
@@ -95,7 +103,7 @@ export class SocketRun {
   }
 
   async run(interrupt: AbortSignal): Promise<Outcome> {
-    const { programs, forMs, isLimitDefault, faults } = this.#setup;
+    const { programs, delayUs, forMs, isLimitDefault, faults } = this.#setup;
     const end = this.#end;
     this.#server = await serveRequests(this.#keys, (process, request) => this.#answer(process, request));
     interrupt.addEventListener('abort', () => end.resolve('interrupt'));
@@ -113,6 +121,7 @@ export class SocketRun {
         fault.atUs / 1_000,
       ),
     );
+    timers.push(setTimeout(this.#connected.resolve, (3 * delayUs) / 1_000 + acceptMs));
     timers.push(setTimeout(() => (isLimitDefault && this.#hasTyped) || end.resolve('time'), forMs));
     const endedBy = await end.promise;
 
@@ -121,7 +130,15 @@ export class SocketRun {
     await this.#stopAll();
     const exits = await Promise.all(this.#running.map(({ ended }) => ended));
     const hasCrash = this.#crashed.size > 0;
-    return { endedBy, exits, interrupted, hasCrash, lastTimes: this.#lastTimes, lateUs: this.#lateUs };
+    return {
+      endedBy,
+      exits,
+      interrupted,
+      hasCrash,
+      lastTimes: this.#lastTimes,
+      lastOtherTimes: this.#lastOtherTimes,
+      lateUs: this.#lateUs,
+    };
   }
 
   #openInput(): Input {
@@ -131,7 +148,13 @@ export class SocketRun {
       this.#running[process]?.send(line);
     };
     const terminal = findTerminal();
-    if (terminal === undefined) return new LineInput(send);
+    if (terminal === undefined)
+      return new LineInput((process, line) => {
+        const running = this.#running[process];
+        // A server that waits for Enter expects its clients to be there. Before it binds, it may be asking for its port.
+        if (this.#readyUs !== undefined || running?.networkPids.size === 0) send(process, line);
+        else void this.#connected.promise.then(() => running?.isRunning && send(process, line));
+      });
     const processes: Processes = {
       names: this.#setup.programs.map(({ name }) => name),
       isRunning: (process) => this.#running[process]?.isRunning === true,
@@ -162,6 +185,8 @@ export class SocketRun {
     const handleLine = (text: string, moment: Moment, isShown: boolean): void => {
       const times = findPrintedTimes(text, moment, offsets);
       this.#lastTimes[index] = times.at(-1) ?? this.#lastTimes[index];
+      const other = times.findLast((time) => !showsClock(time, program.clockErrorUs - mean(offsets)));
+      this.#lastOtherTimes[index] = other ?? this.#lastOtherTimes[index];
       if (!isShown) return;
       if (running.stop?.by === 'interrupt' && moment.atUs > running.stop.atUs) this.#note(index, 'interrupted', '');
       this.#show(index, moment, { kind: 'output', text, times, cause: null });
@@ -248,14 +273,18 @@ export class SocketRun {
   /** These notes wait for the end of a process, because a node may well send to peers that have not started. */
   #noteConnections(process: number): void {
     const own = this.#addresses.listOpen().filter((each) => each.process === process);
-    for (const [server, connections] of Map.groupBy(own, (each) => each.server))
-      if (server !== undefined && connections.length > 1 && this.#setup.programs.length > 1)
-        this.#note(process, 'shared-clock', `${connections.length} connections to port ${server.port}`);
+    const connections = [...Map.groupBy(own, (each) => each.server)].flatMap(([server, { length }]) =>
+      server !== undefined && length > 1 ? `${length} connections to port ${server.port}` : [],
+    );
+    const count = this.#running[process]?.networkPids.size ?? 0;
+    const signs = count > 1 ? [`${count} processes that used the network`] : connections;
+    if (this.#setup.programs.length > 1) for (const sign of signs) this.#note(process, 'shared-clock', sign);
     for (const port of this.#missedPorts.get(process) ?? []) this.#note(process, 'no-receiver', `${port}`);
   }
 
   #answer(process: number, request: Request): unknown {
     const running = this.#running[process];
+    if ('pid' in request) running?.networkPids.add(request.pid);
     switch (request.kind) {
       case 'start':
         return running?.startWaiting();

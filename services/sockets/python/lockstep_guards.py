@@ -80,6 +80,8 @@ def report_crash(show: Any, error: BaseException, *arguments: Any) -> None:
     show(*arguments)
     if PYTHON_2_ERROR.match(f"{type(error).__name__}: {error}"):
         ask("crash", cause="python-2", subject=type(error).__name__)
+    elif isinstance(error, ModuleNotFoundError) and os.path.isdir(str(error.name)):
+        ask("crash", cause="own-package", subject=str(error.name))
     elif isinstance(error, ModuleNotFoundError):
         ask("crash", cause="missing-module", subject=str(error.name))
     elif isinstance(error, FileNotFoundError) and is_beside_program(error.filename):

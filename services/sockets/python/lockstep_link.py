@@ -27,7 +27,7 @@ def connect() -> Any:
 
 
 def exchange(connection: BinaryIO, kind: str, **fields: object) -> Any:
-    connection.write(json.dumps({"kind": kind, "key": settings["key"], **fields}).encode() + b"\n")
+    connection.write(json.dumps({"kind": kind, "key": settings["key"], "pid": os.getpid(), **fields}).encode() + b"\n")
     connection.flush()
     return json.loads(connection.readline())
 

@@ -17,17 +17,23 @@ it('splits each process into its file and arguments, and names it', () => {
   const texts = [`${server} 80`, `${client} 'a b' c.py`, client, client];
   expect(readPrograms(texts, undefined)).toMatchObject([
     { name: 'my server', file: server, args: ['80'], clockErrorUs: 1e6 },
-    { name: 'client a b c.py', file: client, args: ['a b', 'c.py'], clockErrorUs: 4e6 },
+    { name: 'client a b', file: client, args: ['a b', 'c.py'], clockErrorUs: 4e6 },
     { name: 'client #3', file: client, args: [], clockErrorUs: 10e6 },
     { name: 'client #4', file: client, args: [], clockErrorUs: 19e6 },
   ]);
+});
+
+it('names a process by no more arguments than it needs', () => {
+  const [node] = writeFiles('node.py');
+  const texts = ['--id 1 --port 81', '--id 2 --port 82', '--id 2 --port 83'].map((args) => `${node} ${args}`);
+  expect(readPrograms(texts, undefined).map(({ name }) => name)).toEqual(['node 1', 'node 2 82', 'node 2 83']);
 });
 
 it('reads the variables before a file, and names a process by those that differ', () => {
   const [node] = writeFiles('my node.py');
   expect(readPrograms([`N=2 ID=1 ${node}`, ` N=2  ID='a b' x= ${node}`, `N=2 ${node} A=1`], undefined)).toMatchObject([
     { name: 'my node ID=1', file: node, args: [], variables: { N: '2', ID: '1' } },
-    { name: 'my node ID=a b x=', file: node, args: [], variables: { N: '2', ID: 'a b', x: '' } },
+    { name: 'my node ID=a b', file: node, args: [], variables: { N: '2', ID: 'a b', x: '' } },
     { name: 'my node A=1', file: node, args: ['A=1'], variables: { N: '2' } },
   ]);
 });

@@ -12,6 +12,7 @@ const outcome = {
   exits: [],
   interrupted: ['master', 'b'],
   lastTimes: [],
+  lastOtherTimes: [],
   lateUs: 2e3,
 };
 

@@ -1,4 +1,6 @@
 /** Real Python processes. A delay has only a lower bound, and the offsets are hours, so no result depends on speed. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { isRunning } from '../../helpers/integration/is-running.ts';
 import { canIsolate, runSockets, startSockets, writePrograms } from '../../helpers/integration/lab/sockets.ts';
@@ -150,6 +152,51 @@ describe.runIf(canIsolate)('lockstep sockets', () => {
     expect(await ended).toEqual({ code: 130, out: expect.stringMatching(/cleaned up.*was interrupted.*no time/s) });
     expect(out()).not.toContain('KeyboardInterrupt');
     await expect.poll(() => /pids (\d+) (\d+)/.exec(out()).slice(1).filter(isRunning)).toEqual([]);
+  });
+
+  it('says that the children of a process share its clock', async () => {
+    const child = 'import socket; socket.socket(type=socket.SOCK_DGRAM).sendto(b"?", ("localhost", 8080))';
+    const server = `
+      import socket
+      box = socket.socket(type=socket.SOCK_DGRAM)
+      box.bind(("", 8080))
+      box.recv(1), box.recv(1)`;
+    const both = 'import subprocess, sys\nfor _ in "ab": subprocess.run([sys.executable, "child.py"])';
+    const files = { 'server.py': server, 'both.py': both, 'child.py': child };
+    expect((await runSockets(files, ['server.py', 'both.py'])).causes).toEqual(['shared-clock']);
+  });
+
+  it('says when the last time is an uncorrected clock', async () => {
+    const files = {
+      'a.py': 'import time; print(time.time())',
+      'b.py': 'import time; print(time.time() - 3600, int(time.time()))',
+    };
+    const { ended } = startSockets(writePrograms(files), ['a.py', 'b.py', '--offsets', '0s,1h']);
+    const { out } = await ended;
+    expect(out.match(/The last time of \w+ is its uncorrected clock/g)).toEqual([
+      'The last time of b is its uncorrected clock',
+    ]);
+  });
+
+  it('holds a piped line for a server until its clients have started, unless it asks for its port', async () => {
+    const server = `
+      import socket
+      listener = socket.create_server(("", int(input())))
+      input()
+      listener.accept()`;
+    const client = 'import socket; print("started"); socket.create_connection(("localhost", 8080))';
+    const files = { 'server.py': server, 'client.py': client };
+    const { report } = await runSockets(files, ['server.py', 'client.py'], { input: '8080\ngo\n' });
+    expect(report.lines.map(({ text }) => text).filter(Boolean)).toEqual(['8080', 'started', 'go']);
+  });
+
+  it('says how to start a file of a package, and that works', async () => {
+    const folder = writePrograms({});
+    mkdirSync(join(folder, 'lab'));
+    writeFileSync(join(folder, 'lab/main.py'), 'import lab');
+    const { out } = await startSockets(folder, ['lab/main.py']).ended;
+    const [, advised] = /as in "(PYTHONPATH.*)"/.exec(out);
+    expect((await startSockets(folder, [advised]).ended).code).toBe(0);
   });
 
   it('reads piped lines, of which the last has no line end', async () => {
