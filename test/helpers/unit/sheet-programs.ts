@@ -125,12 +125,15 @@ const comparisons = {
 
 const toId = (name) => (/^[A-Z]$/.test(name) ? name.codePointAt(0) - 64 : Number(name));
 
+export function toEntry(exercise, { task, account, worked }) {
+  const work = { sources: [], run: { ...task, account }, check: { command: '', lines: [], summary: '' } };
+  return toProgramEntry('', writeWorkedAnswer(exercises[exercise], worked), work, undefined, true);
+}
+
 export function expectAgreement(exercise, input) {
   const { task, account, worked } = runOn(exercise, input);
   expect([account.isCorrect, account.outputRemark], account.summary.join('\n')).toEqual([true, undefined]);
   comparisons[exercise](new Map(account.printed.map((line) => line.split(/: +/))), worked, input);
   if (task.election !== undefined) expect(account.result.winner).toBe(toId(worked.result.winner));
-  const work = { sources: [], run: { ...task, account }, check: { command: '', lines: [], summary: '' } };
-  const entry = toProgramEntry('', writeWorkedAnswer(exercises[exercise], worked), work, undefined, true);
-  expect(entry.sections.join()).toContain(account.output.join('\n'));
+  expect(toEntry(exercise, { task, account, worked }).sections.join()).toContain(account.output.join('\n'));
 }

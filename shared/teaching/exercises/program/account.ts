@@ -30,6 +30,8 @@ export interface Account extends Pick<Outcome, 'isCorrect' | 'result'> {
   /** The same for a reader. A clock runs on, so in a clock exercise each line begins with the time since the start. */
   readonly output: readonly string[];
   readonly outputRemark: OutputRemark | undefined;
+  /** The program elects the right leader, but on another ring than that of the question. */
+  readonly hasOtherRing: boolean;
   /** A table of the steps in which the program did something. */
   readonly steps: readonly string[];
   /** Says which part of the run `printed`, `steps` and `diagram` show. */
@@ -80,6 +82,13 @@ const remarksOnIds = ({ scenario: { nodes } }: ProgramTask): readonly string[] =
   nodes.every(({ id }) => id >= 1 && id <= nodes.length)
     ? []
     : ['The ids here are not 1 to n, as they are in a check. A program must take them from its list of nodes.'];
+
+const remarksOnRunningClocks = ({ assignment }: ProgramTask, { reachedAt }: Outcome): readonly string[] =>
+  assignment === 'berkeley' && reachedAt !== undefined
+    ? [
+        `The clocks run on during the ${formatElapsed(reachedAt)} until the program has adjusted them, so its times are up to that much later than in the worked answer.`,
+      ]
+    : [];
 
 const ringNames = { python: 'self.ring', javascript: 'this.ring' } as const;
 
@@ -132,6 +141,7 @@ export function describeRun(given: ProgramTask, played: ProgramRun, setting: Pro
     printed: printedLinesOf([...earlier, ...all], names),
     output: printedLinesOf([...earlier, ...all], names, task.workload === 'clock'),
     outputRemark: ringRemark ?? remarkOnOldClock(all, names, setting),
+    hasOtherRing: ringRemark !== undefined,
     steps: formatSteps(task, shown, names),
     extent: [
       task.from < given.from && 'The program failed before the exercise began, so these steps are from its start.',
@@ -146,6 +156,7 @@ export function describeRun(given: ProgramTask, played: ProgramRun, setting: Pro
     summary: [
       ...(task.notes ?? []),
       ...(ringRemark ? [ringRemark.fact] : []),
+      ...remarksOnRunningClocks(task, outcome),
       ...(outcome.isCorrect ? [] : remarksOnIds(task)),
       sentence,
       ...outcome.lines,

@@ -75,6 +75,7 @@ function writeRun({ account, clocks }: OwnRun, isBrief: boolean): readonly strin
 function describeRun(run: OwnWork['run']): string {
   if ('reason' in run) return 'There is no run on these numbers.';
   if ('error' in run.account.result) return 'The program fails on these numbers.';
+  if (run.account.hasOtherRing) return 'The program does not follow the ring of this question.';
   return `The run on these numbers ends ${run.account.isCorrect ? 'as expected' : 'with a wrong result'}.`;
 }
 

@@ -12,7 +12,7 @@ import { toProgramTask } from '../../../../shared/teaching/exercises/program/tas
 import { writeRecord } from '../../../../shared/teaching/exercises/record.ts';
 import { writeWorkedAnswer } from '../../../../shared/teaching/exercises/report.ts';
 import { simulateTask } from '../../../../shared/teaching/exercises/simulate.ts';
-import { drawQuestion, expectAgreement, runOn } from '../../../helpers/unit/sheet-programs.ts';
+import { drawQuestion, expectAgreement, runOn, toEntry } from '../../../helpers/unit/sheet-programs.ts';
 import { readInput } from '../../../helpers/unit/solve.ts';
 import { launchInProcess } from '../../../programs/examples.ts';
 
@@ -127,10 +127,20 @@ it.each([
   expect([isCorrect, summary.join()]).toEqual([true, expect.stringMatching(note)]);
 });
 
+it('says why the times of a Berkeley program are later than the worked answer', () => {
+  const { summary } = runOn('berkeley', { clocks: '10:00:00, 10:00:10', 'round-trip': '4s' }).account;
+  expect(summary.join()).toMatch(/clocks run on during the .*\d.* later than in the worked answer/);
+});
+
 it('accepts a program that keeps to the order of the ids, and says so', () => {
   const { isCorrect, summary, outputRemark } = play('ring', { nodes: '2, 1, 3', down: 'none' }, solution('ring'));
   expect([isCorrect, summary[0]]).toEqual([true, expect.stringContaining('process 2 sent nothing to process 1')]);
   expect(outputRemark.fact).toBe(summary[0]);
+});
+
+it('does not sum up a run on another ring as expected', () => {
+  const run = runOn('ring', { nodes: '2, 1, 3', down: 'none' }, launchInProcess('solutions/ring.mjs'));
+  expect(toEntry('ring', run).outcome).toBe('The program does not follow the ring of this question.');
 });
 
 it('judges the election after a recovery too', () => {
