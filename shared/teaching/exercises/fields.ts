@@ -51,7 +51,7 @@ export const fields: Readonly<Record<Flag, Field>> = {
     hint: 'One for each request, as in 12ms, 20ms',
     value: 'durations',
     description:
-      "the round trip of each request, instead of --t0 and --t1; in berkeley, one for each clock but the master's",
+      "the round trip of each request, instead of --t0 and --t1; in berkeley, one for all, or one for each clock but the master's",
     separator: ',',
   },
   'server-time': {

@@ -169,9 +169,11 @@ function addRoundTrips(form: Form, text: string, { clocks, isPlain }: BerkeleyQu
   const values = readValues(form, 'round-trip', text, { count: clocks.length - 1 });
   if (clocks.length === 2 && values.doubt !== undefined) throw splitNumberError('round-trip', values.doubt);
   const names = clocks.map(({ name }) => name);
-  const [own = '0', ...others] =
-    matchLabels('round-trip', values, names) ??
-    (values.texts.length < names.length ? ['0', ...values.texts] : values.texts);
+  const labelled = matchLabels('round-trip', values, names);
+  const isShared = labelled === undefined && values.texts.length === 1 && names.length > 2;
+  if (isShared) form.remark('round-trip', { kind: 'for-all' });
+  const listed = isShared ? names.slice(1).map(() => values.texts[0]) : values.texts;
+  const [own = '0', ...others] = labelled ?? (listed.length < names.length ? ['0', ...listed] : listed);
   const texts = others.filter((each) => each !== undefined);
   const [ownTrip, ...trips] = [own, ...texts].map((each) => parseLength('round-trip', each, isPlain));
   if (ownTrip !== 0 || trips.length !== names.length - 1)

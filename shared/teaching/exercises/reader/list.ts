@@ -76,12 +76,12 @@ export interface LabelledItem extends Item {
   readonly label: string | undefined;
 }
 
-/** `X=6:10`, `X: 6:10`, `P1:10`, `X(6:10)`, `X - 6:10` and `Node 1 6:10`. In `Node 1`, the number is part of the name. */
+/** `X=6:10`, `X: 6:10`, `P1:10`, `X(6:10)`, `X - 6:10`, `X time 6:10` and `Node 1 6:10`, whose 1 is in the name. */
 const labelled = [
   /^([^=]+?) ?= ?(.*)$/s,
   /^(\p{L}[^:]*?(?= ?: )|\d+(?= ?: )|\p{L}+(?=:)|\p{L}+\d+(?=:(?!0\d$).)) ?:(.*)$/su,
   /^(\p{L}[^(]*?) ?\(([+-]?\d.*)\)$/su,
-  /^(\p{L}[\p{L}\d]*(?: \d+| \p{L})?) (?:- (?=\d+:))?([+-]?\d[\d.]*(?::\d| ?\p{L}).*)$/su,
+  /^(\p{L}[\p{L}\d]*(?: \d+| \p{L})?)(?: [Tt]ime| [Cc]lock)? (?:- (?=\d+:))?([+-]?\d[\d.]*(?::\d| ?\p{L}).*)$/su,
   /^(\p{L}|\p{L}+\d+) ([+-]?\d.*)$/su,
 ];
 

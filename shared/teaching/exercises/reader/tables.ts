@@ -12,9 +12,13 @@ const isValue = (cell: string): boolean => /^[+-]?\d/.test(cell);
 const splitCells = (line: string): readonly string[] =>
   line.split(/[\t,]/.test(line) ? /[\t,]/ : / (?!\()(?:(?<!\d )|(?=[+-]?\d))/).map((cell) => cell.trim());
 
-function isHeading(line: string): boolean {
+const isNameAndValue = (line: string): boolean => /^\p{L}[^\t,=:]*[\t,] ?[+-]?\d[^\t,]*$/u.test(line);
+
+/** Above rows of a name and a value, a row without a value is a heading, whatever its words are. */
+function isHeading(line: string, rows: readonly string[]): boolean {
   const cells = line.split(/[\t,]/);
   if (/[\d(]/.test(line)) return false;
+  if (cells.length === 2 && rows.length > 1 && rows.every(isNameAndValue)) return true;
   return cells.length === 2 ? namesValues.test(cells[1] ?? '') : onlyHeadingWords.test(line);
 }
 
@@ -43,7 +47,7 @@ export function flattenTable(text: string): string {
   const [first = '', second = ''] = lines;
   const rest = lines.slice(1);
   if (rest.length === 0) return text;
-  if (isHeading(first.trim()) && rest.every((line) => /\d/.test(line)))
+  if (isHeading(first.trim(), rest) && rest.every((line) => /\d/.test(line)))
     // In a single row, only the heading shows that a number is a name.
     return rest.length === 1 ? second.trim().replace(/^(\d+)[\t, ]+(?=[+-]?\d)/, '$1=') : rest.join('\n');
   return (rest.length === 1 && transpose(first, second)) || (text.includes('|') ? lines.join('\n') : text);

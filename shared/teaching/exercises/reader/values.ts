@@ -72,6 +72,17 @@ function checkLinesOfTwo(flag: Flag, items: readonly LabelledItem[]): void {
     throw new InputError(flag, { kind: 'pairs', entries });
 }
 
+const clockFlags: readonly Flag[] = ['clocks', 'clients', 't0', 't1', 'server-time'];
+
+/** No number begins with a zero, so `0950, 1010` are times of day. */
+function withColons(flag: Flag, entries: readonly LabelledItem[]): readonly LabelledItem[] {
+  const areTimes =
+    clockFlags.includes(flag) &&
+    entries.every(({ text }) => /^(?:[01]\d|2[0-3])[0-5]\d$/.test(text)) &&
+    entries.some(({ text }) => text.startsWith('0'));
+  return areTimes ? entries.map((each) => ({ ...each, text: each.text.replace(/^\d\d/, '$&:') })) : entries;
+}
+
 /** With `isWhole`, the numbers have no decimals. If a field needs `count` values, that many items are those values. */
 export function readValues(form: Form, flag: Flag, field: string, { isWhole = false, count = 0 } = {}): Values {
   const text = respell(flattenTable(field));
@@ -95,7 +106,8 @@ export function readValues(form: Form, flag: Flag, field: string, { isWhole = fa
   }
   const unit = isTimeUnit(note) ? note : findSharedUnit(typed);
   if (unit !== undefined) form.remark(flag, { kind: 'shared-unit', unit });
-  const entries = typed.map((each) => (unit && isNumber(each.text) ? { ...each, text: each.text + unit } : each));
+  const withUnits = typed.map((each) => (unit && isNumber(each.text) ? { ...each, text: each.text + unit } : each));
+  const entries = withColons(flag, withUnits);
   return { entries, texts: entries.map((entry) => entry.text), doubt: split?.found };
 }
 

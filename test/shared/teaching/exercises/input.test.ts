@@ -17,7 +17,7 @@ it.each([
   ['bully', { nodes: '51' }, 'from 2 to 50'],
   ['ring', { order: '3' }, '--order: found only 1, expected at least 2 processes'],
   ['ring', { order: '3,5,3' }, '--order: found 3 twice'],
-  ['ring', { order: '3-6-1' }, 'expected ids with commas between them'],
+  ['ring', { order: '3-6-' }, 'expected ids with commas between them'],
   ['ring', { order: list(51, String) }, '--order: found 51 processes, expected at most 50'],
   ['ring', { order: '3,5,0', down: '4' }, '--down: there is no process 4: the processes are 3, 5, 0'],
   ['mutex', { algorithm: 'lamprot' }, '--algorithm: found "lamprot", expected central,'],
