@@ -293,6 +293,8 @@ export interface HelloFrame extends Frame<'hello'>, WallClock {
   readonly hasFixedLeader?: boolean;
   /** Set if an election starts only on command. */
   readonly hasManualElections?: boolean;
+  /** The settings of a simulated run that no node reports. */
+  readonly simulated?: { readonly seed: number; readonly fencing: boolean };
   /** Set in a recording whose nodes do not synchronise their clocks. */
   readonly hasIdleClocks?: boolean;
   /** In a recording, sentences that say what its file lacks. */

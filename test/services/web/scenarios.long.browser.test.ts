@@ -79,6 +79,11 @@ it('opens a recorded history, and rejects a file that is not one', async () => {
   await file.setInputFiles(notes);
   await page.getByText(/notes.jsonl, line 1: this is not a history event/).waitFor();
   await page.getByText('This is a recording').waitFor();
+  expect(await page.getByLabel('Seed').count()).toBe(0);
+  await file.setInputFiles({ name: 'own.yaml', mimeType: 'text/plain', buffer: Buffer.from('lockstep: 1\nname: own') });
+  const notice = page.locator('.toasts li', { hasText: 'The recording run.jsonl was closed' });
+  await notice.getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('heading', { name: /^run\.jsonl/ }).waitFor();
   await page.close();
 });
 
@@ -94,6 +99,21 @@ it('compares two runs side by side', async () => {
     ['-', 'holds'],
   ]);
   await expect.poll(() => page.url(), { timeout: 30_000 }).toContain('compare=split-safe');
+  await page.close();
+});
+
+it('shows the settings of the scenario itself, and offers no comparison with them', async () => {
+  const page = await open('#view=lab');
+  const text = 'lockstep: 1\nname: own\nseed: 7\nnodes: 3\nclock: cristian\nmutex: central\nfencing: false';
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles({ name: 'own.yaml', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await page.getByText('Settings', { exact: true }).click();
+  await expect.poll(() => page.getByLabel('Seed').inputValue(), { timeout: 30_000 }).toBe('7');
+  expect(await page.getByLabel('Fencing', { exact: true }).isChecked()).toBe(false);
+  const offered = () => page.getByLabel('Compare with').locator('option').allTextContents();
+  await expect.poll(offered, { timeout: 30_000 }).toContain('Berkeley instead of Cristian');
+  expect((await offered()).filter((title) => /^Cristian|fencing/.test(title))).toEqual([]);
   await page.close();
 });
 

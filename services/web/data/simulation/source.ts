@@ -236,9 +236,10 @@ function captureRun(): () => void {
     });
 }
 
-/** Calls `open`. If the user has changed the run that it replaces, the browser's Back button returns to that run. */
+/** Calls `open`. If it replaces a recording, or a run that the user has changed, the browser's Back button returns there. */
 function replaceRun(open: () => void): void {
-  if (!hasOwnChanges()) {
+  const file = recording.peek();
+  if (file === undefined && !hasOwnChanges()) {
     open();
     return;
   }
@@ -246,7 +247,8 @@ function replaceRun(open: () => void): void {
   const restore = captureRun();
   leftRuns.set(openVisit(), restore);
   open();
-  if (hasEdits) showNotice({ ok: true, text: 'Your earlier changes were removed', undo: () => replaceRun(restore) });
+  const text = file === undefined ? 'Your earlier changes were removed' : `The recording ${file} was closed`;
+  if (hasEdits || file !== undefined) showNotice({ ok: true, text, undo: () => replaceRun(restore) });
 }
 
 /** Opens a run that the user has chosen, in a way that can be undone. */

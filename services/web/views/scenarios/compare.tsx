@@ -20,13 +20,19 @@ import { store } from '../../data/state/model.ts';
 import { RunPane } from './run-pane.tsx';
 import { hasLock } from './set-up.tsx';
 
+/** Whether the present run has all these settings already. */
+function isRunningWith(instead: object): boolean {
+  const running: Readonly<Record<string, unknown>> = { ...store.shown.value?.setup, ...store.hello.value?.simulated };
+  return Object.entries(instead).every(([setting, value]) => running[setting] === value);
+}
+
 export const CompareMenu = () => (
   <label class="field" ref={useFocus()}>
     <span>Compare with</span>
     <select value="" onChange={({ currentTarget }) => compareWith(currentTarget.value)}>
       <option value="">…</option>
       {[...variants]
-        .filter(([, { needsLock }]) => !needsLock || hasLock())
+        .filter(([, { needsLock, instead }]) => (!needsLock || hasLock()) && !isRunningWith(instead))
         .map(([name, { title }]) => (
           <option key={name} value={name}>
             {title}

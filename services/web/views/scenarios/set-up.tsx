@@ -21,12 +21,8 @@ type Setting = keyof typeof settingLabels;
 export const hasLock = (): boolean => store.shown.value?.mutex !== null;
 
 export function SetUp() {
-  const current = experiment.value;
-  const { scenario, instead = {} } = current;
-  const change = (changed: Partial<Experiment>): void => openRun({ ...current, ...changed });
   const { name, title } =
-    recording.value === undefined ? describeScenario(scenario) : { name: recording.value, title: '' };
-  const running = store.shown.value?.setup;
+    recording.value === undefined ? describeScenario(experiment.value.scenario) : { name: recording.value, title: '' };
   return (
     <section aria-label="Set-up">
       <h3>
@@ -39,28 +35,48 @@ export function SetUp() {
       <details>
         <summary>Settings</summary>
         <FileField />
-        {typeof scenario === 'object' && !isFileScenario(scenario) && (
-          <CustomClusterFields setup={scenario} change={(next) => change({ scenario: { ...scenario, ...next } })} />
-        )}
-        {(Object.entries(settingLabels) as [Setting, string][]).map(([setting, text]) => (
-          <Field key={setting} label={text}>
-            <Select
-              options={store.hello.value?.choices[setting] ?? []}
-              value={instead[setting] ?? running?.[setting] ?? 'off'}
-              onChange={(value) => change({ instead: { ...instead, [setting]: value === 'off' ? null : value } })}
-            />
-          </Field>
-        ))}
-        {hasLock() && (
-          <Checkbox
-            label="Fencing"
-            isOn={instead.fencing ?? true}
-            set={(fencing) => change({ instead: { ...instead, fencing } })}
-          />
-        )}
-        <NumberField label="Seed" value={current.seed ?? 1} min={0} max={999_999} change={(seed) => change({ seed })} />
+        {recording.value === undefined && <Settings />}
       </details>
     </section>
+  );
+}
+
+/** A recording has none, because it cannot run again. */
+function Settings() {
+  const current = experiment.value;
+  const { scenario, instead = {} } = current;
+  const change = (changed: Partial<Experiment>): void => openRun({ ...current, ...changed });
+  const running = store.shown.value?.setup;
+  const { seed = 1, fencing = true } = store.hello.value?.simulated ?? {};
+  return (
+    <>
+      {typeof scenario === 'object' && !isFileScenario(scenario) && (
+        <CustomClusterFields setup={scenario} change={(next) => change({ scenario: { ...scenario, ...next } })} />
+      )}
+      {(Object.entries(settingLabels) as [Setting, string][]).map(([setting, text]) => (
+        <Field key={setting} label={text}>
+          <Select
+            options={store.hello.value?.choices[setting] ?? []}
+            value={instead[setting] ?? running?.[setting] ?? 'off'}
+            onChange={(value) => change({ instead: { ...instead, [setting]: value === 'off' ? null : value } })}
+          />
+        </Field>
+      ))}
+      {hasLock() && (
+        <Checkbox
+          label="Fencing"
+          isOn={instead.fencing ?? fencing}
+          set={(isOn) => change({ instead: { ...instead, fencing: isOn } })}
+        />
+      )}
+      <NumberField
+        label="Seed"
+        value={current.seed ?? seed}
+        min={0}
+        max={999_999}
+        change={(next) => change({ seed: next })}
+      />
+    </>
   );
 }
 

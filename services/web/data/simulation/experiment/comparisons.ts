@@ -13,6 +13,7 @@ export const variants: ReadonlyMap<string, Variant> = new Map([
   ['majority', { title: 'Bully with majority votes', instead: { election: 'bully', mode: 'safe' } }],
   ['ring', { title: 'a ring election', instead: { election: 'ring', mode: 'classic' } }],
   ['cristian', { title: 'Cristian instead of Berkeley', instead: { clock: 'cristian' } }],
+  ['berkeley', { title: 'Berkeley instead of Cristian', instead: { clock: 'berkeley' } }],
   ['ricart-agrawala', { title: 'Ricart and Agrawala’s lock', instead: { mutex: 'ricart-agrawala' }, needsLock: true }],
   ['token-ring', { title: 'a token ring lock', instead: { mutex: 'token-ring' }, needsLock: true }],
   ['no-fencing', { title: 'no fencing', instead: { fencing: false }, needsLock: true }],

@@ -147,6 +147,7 @@ export class MonitorFeed {
       timeoutUs: this.monitor.timeoutUs,
       hasFixedLeader: this.#scenario.election === undefined,
       hasManualElections: this.#scenario.election?.begins === 'manual',
+      simulated: { seed: this.#scenario.seed, fencing: this.#scenario.fencing ?? true },
       ...ofRecording,
     } as const;
     return this.#frame({ type: 'hello', release, ...fields });
