@@ -21,6 +21,8 @@ export interface ProgramLauncher {
   readonly launch: Launch;
   /** A faster `launch`, if the command allows it. `fork-server.ts` has the conditions for its use. */
   readonly fork: Launch | undefined;
+  /** Like `fork`, but each node gets another server, and so other memory addresses. */
+  readonly forkElsewhere: Launch | undefined;
   /**
    * Ends all programs, and returns when they have ended. If this process exits without calling `close`, a helper
    * process (the guard of `process-group.ts`) ends the programs a moment later.
@@ -72,9 +74,9 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
     return undefined;
   }
 
-  function launch(isFork: boolean): ProgramProcess {
+  function launch(server?: number): ProgramProcess {
     const id = ++lastId;
-    send({ type: 'start', id, isFork });
+    send({ type: 'start', id, server });
     return {
       ask(line, timeoutMs) {
         if (isClosed) throw new ProgramError('the program has been ended');
@@ -95,7 +97,7 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
         const Kind = isLate ? LateAnswerError : ProgramError;
         throw new Kind((quote) => quote(reason, secretReason), output, undefined, wrongCommand);
       },
-      end: () => send({ type: 'end', id, isFork }),
+      end: () => send({ type: 'end', id, server }),
     };
   }
 
@@ -109,5 +111,10 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
     void thread.terminate();
   }
 
-  return { launch: () => launch(false), fork: forkPlan && (() => launch(true)), close };
+  return {
+    launch: () => launch(),
+    fork: forkPlan && ((node) => launch(node)),
+    forkElsewhere: forkPlan && ((node) => launch(node + 1)),
+    close,
+  };
 }

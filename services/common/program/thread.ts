@@ -20,7 +20,8 @@ export interface ThreadData {
 
 /** `ask` and `close` get exactly one reply each. */
 export type Request =
-  | { readonly type: 'start' | 'end'; readonly id: number; readonly isFork: boolean }
+  /** `server` is the number of a fork server. Without it, the program gets an ordinary start. */
+  | { readonly type: 'start' | 'end'; readonly id: number; readonly server: number | undefined }
   | { readonly type: 'ask'; readonly id: number; readonly line: string }
   | { readonly type: 'timeout'; readonly id: number; readonly timeoutMs: number }
   | { readonly type: 'close' };
@@ -29,7 +30,7 @@ const [{ plan, forkPlan, port, replies }] = (await once(parentPort as MessagePor
 const guard = startGuard();
 const running = new Set<Child>();
 const byId = new Map<number, Child>();
-const idleServers: Child[] = [];
+const idleServers = new Map<number, Child>();
 
 function reply(outcome: Outcome | 'closed'): void {
   port.postMessage(outcome);
@@ -42,6 +43,18 @@ function startChild(spawnPlan: SpawnPlan): Child {
   running.add(child);
   void child.exited.then(() => running.delete(child));
   return child;
+}
+
+function start(server: number | undefined): Child {
+  if (server === undefined || forkPlan === undefined) return startChild(plan);
+  const idle = idleServers.get(server);
+  idleServers.delete(server);
+  return idle ?? startChild(forkPlan);
+}
+
+function end(child: Child, server: number | undefined): void {
+  if (server !== undefined && !idleServers.has(server) && child.restart()) idleServers.set(server, child);
+  else child.end();
 }
 
 async function close(): Promise<void> {
@@ -58,11 +71,7 @@ port.on('message', (request: Request) => {
   const child = byId.get(request.id);
   switch (request.type) {
     case 'start':
-      byId.set(
-        request.id,
-        request.isFork && forkPlan ? (idleServers.shift() ?? startChild(forkPlan)) : startChild(plan),
-      );
-      return;
+      return void byId.set(request.id, start(request.server));
     case 'ask':
       return child === undefined
         ? reply({ reason: 'the program has been ended', output: '' })
@@ -71,6 +80,6 @@ port.on('message', (request: Request) => {
       return child?.timeOut(request.timeoutMs);
     case 'end':
       byId.delete(request.id);
-      return request.isFork && child?.restart() ? void idleServers.push(child) : child?.end();
+      return child && end(child, request.server);
   }
 });

@@ -81,11 +81,12 @@ const withLimits =
 
 const launch = withLimits(launcher.launch);
 let fork = launcher.fork && withLimits(launcher.fork);
+const forkElsewhere = launcher.forkElsewhere && withLimits(launcher.forkElsewhere);
 
 /**
  * Only a pass or an endless run counts with forks. After another failure, this trial and all later ones get ordinary
- * starts. The second run of the test of determinism always does: forks share their memory addresses, on which the order
- * of a set can depend.
+ * starts. In the second run of the test of determinism, each node has another server: the forks of one server share
+ * their memory addresses, on which the order of a set can depend.
  *
  * An endless loop is late at the same step in every run, and a busy computer is not.
  */
@@ -106,7 +107,7 @@ async function play(trial: Trial): Promise<Failure | undefined> {
 /** Only a lecturer's stage needs the reader of scenario files, which would nearly double the start time of a thread. */
 async function playWith(trial: Trial, start: Launch): Promise<TrialResult> {
   const { source } = trial.rules;
-  const options = { ...program, launchAgain: launch };
+  const options = { ...program, launchAgain: (start === fork && forkElsewhere) || launch };
   if (typeof source === 'string') return playTrial(trial, findBuiltInDraw(source), start, options);
   const { runTrial } = await import('../../../shared/teaching/assignments/run-trial.ts');
   if (isCancelled()) throw new Cancelled();

@@ -51,6 +51,14 @@ describe.runIf(hasPython && hasSignals)('a fork', () => {
     await expect.poll(() => second.some((pid) => isRunning(pid)), { timeout: answerMs }).toBe(false);
   });
 
+  test('of the second run comes from another server, which the next node has had', () => {
+    const { fork, forkElsewhere } = openLauncher();
+    const serverOf = (launch) => evaluate(launch, 'os.getppid()').answer.do;
+    const [own, next] = [serverOf(fork), serverOf(() => fork(2))];
+    expect(own).not.toBe(next);
+    expect(serverOf(forkElsewhere)).toBe(next);
+  });
+
   test.each(['open("made", "w").close()', 'os.system("touch made")', 'os.mkdir("made")', 'sys.exit(0)'])(
     'ends without an effect at %s',
     (expression) => {
