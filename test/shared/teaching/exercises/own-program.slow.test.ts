@@ -169,7 +169,7 @@ it('shows the time that a program prints after a late adjustment, and the error 
     onTimer() { console.log(this.adjust(this.id === 2 ? 7 : -6.5)); }`);
   const { output, summary } = play('berkeley', { clocks: 'MASTER=10:00:00,A=10:00:14' }, text);
   expect(output).toContain('after 1.250 s  MASTER: 36008.25');
-  expect(summary.slice(1, 4).map((row) => row.split(/ {2,}/))).toEqual([
+  expect(summary.slice(2, 5).map((row) => row.split(/ {2,}/))).toEqual([
     ['Clock', 'Starts at', 'First adjustment', 'Made after', 'New time', 'Adjustments', 'Final error'],
     ['MASTER', '10:00:00', '+7 s', '1.250 s', '10:00:08.25', '1', '0'],
     ['A', '10:00:14', '-6.5 s', '1.250 s', '10:00:08.75', '1', '+500 ms'],
