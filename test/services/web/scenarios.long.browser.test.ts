@@ -110,7 +110,7 @@ it('shows the settings of the scenario itself, and offers no comparison with the
     .setInputFiles({ name: 'own.yaml', mimeType: 'text/plain', buffer: Buffer.from(text) });
   await page.getByText('Settings', { exact: true }).click();
   await expect.poll(() => page.getByLabel('Seed').inputValue(), { timeout: 30_000 }).toBe('7');
-  expect(await page.getByLabel('Fencing', { exact: true }).isChecked()).toBe(false);
+  await expect.poll(() => page.getByLabel('Fencing', { exact: true }).isChecked(), { timeout: 30_000 }).toBe(false);
   const offered = () => page.getByLabel('Compare with').locator('option').allTextContents();
   await expect.poll(offered, { timeout: 30_000 }).toContain('Berkeley instead of Cristian');
   expect((await offered()).filter((title) => /^Cristian|fencing/.test(title))).toEqual([]);
