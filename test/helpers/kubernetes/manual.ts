@@ -45,7 +45,8 @@ export async function openTerminal(): Promise<Terminal> {
     filter: (path) => !path.endsWith('cluster.key'),
   });
   // With these, `npx lockstep` runs the checkout's command.
-  for (const name of ['package.json', 'services', 'tools', 'node_modules']) symlinkSync(join(root, name), join(folder, name));
+  for (const name of ['package.json', 'services', 'tools', 'node_modules'])
+    symlinkSync(join(root, name), join(folder, name));
   if (image) {
     const [, name, tag = 'latest'] = /^(.+?)(?::([^:/]+))?$/.exec(image) ?? [];
     const base = join(folder, 'kubernetes/base/kustomization.yaml');
