@@ -18,7 +18,7 @@ const isNameAndValue = (line: string): boolean => /^\p{L}[^\t,=:]*[\t,] ?[+-]?\d
 function isHeading(line: string, rows: readonly string[]): boolean {
   const cells = line.split(/[\t,]/);
   if (/[\d(]/.test(line)) return false;
-  if (cells.length === 2 && rows.length > 1 && rows.every(isNameAndValue)) return true;
+  if (cells.length === 2 && cells.every(Boolean) && rows.length > 1 && rows.every(isNameAndValue)) return true;
   return cells.length === 2 ? namesValues.test(cells[1] ?? '') : onlyHeadingWords.test(line);
 }
 
