@@ -99,7 +99,7 @@ function scenarioOf(question: GivenTimes, title: string, isRealTime: boolean): S
   const samples = question.exchanges.length / clients.length;
   const nodeOf = ({ id, name, exchanges }: Client): ScenarioNode => {
     const best = exchanges.reduce((a, b) => (b.roundTrip < a.roundTrip ? b : a));
-    const ahead = best.sentUs === undefined ? 0 : best.sentUs + half(best.roundTrip) - best.serverUs;
+    const ahead = best.sentUs === undefined ? (best.offset ?? 0) : best.sentUs + half(best.roundTrip) - best.serverUs;
     const offset = limitOffset(ahead, isRealTime ? maxRealOffset : halfDay);
     return { id, name: name.toLowerCase(), role: 'device', offset, drift: ppm(0) };
   };
@@ -137,6 +137,7 @@ interface Row {
   readonly sample: EventOf<'cristian.sampled'>;
   readonly serverUs: number;
   readonly midnightUs: number | undefined;
+  readonly offset: Duration | undefined;
   readonly roundTrip: Duration;
   readonly client: { readonly sentUs: number; readonly receivedUs: number } | undefined;
 }
@@ -157,12 +158,12 @@ function outcomeOf(question: GivenTimes, { id, name, exchanges }: Client, run: R
   const samples = eventsOf(history, 'cristian.sampled');
   const [read] = eventsOf(history, 'cristian.read');
   const [compared] = eventsOf(history, 'cristian.compared');
-  const rows = exchanges.flatMap(({ sentUs, serverUs, midnightUs }, i): readonly Row[] => {
+  const rows = exchanges.flatMap(({ sentUs, offset, serverUs, midnightUs }, i): readonly Row[] => {
     const sample = samples[i];
     if (sample === undefined) return [];
     const { roundTrip } = sample;
     const client = sentUs === undefined ? undefined : { sentUs, receivedUs: sentUs + roundTrip };
-    return [{ sample, serverUs, midnightUs, roundTrip, client }];
+    return [{ sample, serverUs, midnightUs, offset, roundTrip, client }];
   });
   const chosen = rows.find(({ roundTrip }) => roundTrip === read?.roundTrip);
   if (read === undefined || compared === undefined || chosen === undefined || rows.length < exchanges.length)
@@ -180,18 +181,18 @@ function timeFormatOf({ notation, isPlain }: GivenTimes, { rows, newUs, accuracy
   return (us) => (notation === '12-hour' ? formatTwelveHourClock : formatClock)(us, decimals);
 }
 
-const adjustmentOf = ({ hasServerTime }: GivenTimes, { chosen, newUs }: Outcome): number | null =>
-  hasServerTime && chosen.client !== undefined ? newUs - chosen.client.receivedUs : null;
+function adjustmentOf({ hasServerTime }: GivenTimes, { chosen: { client, offset }, newUs }: Outcome): number | null {
+  if (offset !== undefined) return 0 - offset;
+  return hasServerTime && client !== undefined ? newUs - client.receivedUs : null;
+}
 
 function summaryOf(question: GivenTimes, outcome: Outcome): readonly string[] {
   const units = unitsOf(question);
   const adjustment = adjustmentOf(question, outcome);
   const bound = `The accuracy is ±${units.operand(outcome.accuracy)}.`;
-  if (!question.hasServerTime) return [bound, "The new time is not known without the server's time."];
-  return [
-    `The client sets its clock to ${timeFormatOf(question, outcome)(outcome.newUs)}.`,
-    adjustment === null ? bound : `The adjustment is ${units.signed(adjustment)}. ${bound}`,
-  ];
+  const details = adjustment === null ? bound : `The adjustment is ${units.signed(adjustment)}. ${bound}`;
+  if (!question.hasServerTime) return [details, "The new time is not known without the server's time."];
+  return [`The client sets its clock to ${timeFormatOf(question, outcome)(outcome.newUs)}.`, details];
 }
 
 function summaryOfClients(question: GivenTimes, outcomes: readonly Outcome[]): readonly string[] {
@@ -341,7 +342,7 @@ function formatChoice(
 }
 
 function formatArithmetic(
-  { chosen: { client, roundTrip, serverUs }, newUs, accuracy }: Outcome,
+  { chosen: { client, offset, roundTrip, serverUs }, newUs, accuracy }: Outcome,
   { minDelays, isPlain, hasServerTime }: GivenTimes,
   time: (us: number) => string,
 ): readonly WorkingLine[] {
@@ -367,6 +368,7 @@ function formatArithmetic(
         'adjustment',
         `new time - T1 = ${time(newUs)} - ${time(client.receivedUs)} = ${units.signed(newUs - client.receivedUs)}`,
       ],
+    offset !== undefined && ['adjustment', `-offset = -(${units.signed(offset)}) = ${units.signed(0 - offset)}`],
     ['accuracy', `${minDelays === undefined ? `±RTT / 2 = ±${halfTrip}` : error} = ${bound}`],
     minDelays && request === reply && ['without Tmin', `±RTT / 2 = ±${units.operand(accuracy + request)}`],
   ].filter((row) => Array.isArray(row));

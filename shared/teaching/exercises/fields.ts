@@ -126,9 +126,10 @@ export const fields: Readonly<Record<Flag, Field>> = {
   },
   start: {
     label: 'Start values',
-    hint: 'Of the Lamport clocks, as in 5, 0',
+    hint: 'Lamport clocks, as in 5, 0, or vectors, as in (2,0), (1,6)',
     value: 'numbers',
-    description: 'the Lamport clocks before the first event, as in "5,0" or P1=5 (default: 0)',
+    description:
+      'the Lamport clocks before the first event, as in "5,0" or P1=5, or the vector clocks, as in "(2,0),(1,6)" (default: 0)',
     separator: ',',
   },
   rates: {

@@ -30,12 +30,15 @@ interface Stamped {
   readonly vector: VectorTime;
   /** `vector`, in the order of the processes. */
   readonly entries: readonly number[];
+  /** The vector clock of the process before this event. */
+  readonly entriesBefore: readonly number[];
   /** The position in the diagram. */
   readonly step: number;
 }
 
 /** Returns a function that gives an event its timestamps. It throws an `InputError` if the event depends on itself. */
-function createStamper({ processes, senders, starts, rates }: LogicalQuestion): (event: LogicalEvent) => Stamped {
+function createStamper(question: LogicalQuestion): (event: LogicalEvent) => Stamped {
+  const { processes, senders, starts, startVectors, rates } = question;
   const stamped = new Map<LogicalEvent, Stamped>();
   /** `later` are the events that wait for this one, in the order in which they happen. */
   function stamp(event: LogicalEvent, later: readonly LogicalEvent[]): Stamped {
@@ -53,7 +56,8 @@ function createStamper({ processes, senders, starts, rates }: LogicalQuestion): 
     const rate = rates[processIndex] ?? 1;
     const own = before + ticks * rate;
     const sum = `${before} + ${ticks === 1 ? '' : `${ticks} x `}${rate}`;
-    const ownVector = previous?.vector ?? {};
+    const entriesBefore = previous?.entries ?? startVectors?.[processIndex] ?? processes.map(() => 0);
+    const ownVector = Object.fromEntries(entriesBefore.entries());
     const id = nodeId(processIndex);
     const vector = sender === undefined ? tick(ownVector, id) : receive(ownVector, sender.vector, id);
     const maximum =
@@ -67,6 +71,7 @@ function createStamper({ processes, senders, starts, rates }: LogicalQuestion): 
       lamport: sender === undefined ? own : receiveLamport(own - 1, sender.lamport),
       lamportRule: sender === undefined ? sum : maximum,
       vector,
+      entriesBefore,
       entries: processes.map((_, i) => vector[nodeId(i)] ?? 0),
       step: Math.max((previous?.step ?? 0) + ticks, (sender?.step ?? 0) + 1),
     };
@@ -158,26 +163,27 @@ const rateNote =
   'Here a receipt gives max(own value + rate, received value + 1). Some courses use max(own value, received value) + rate.';
 
 function describeInput(question: LogicalQuestion, input: Input): Solution['given'] {
-  const { processes, senders, starts, rates } = question;
+  const { processes, senders, starts, startVectors, rates } = question;
   const lists = listEvents(question);
-  const listValues = (values: readonly number[]): string =>
+  const listValues = (values: readonly (number | string)[]): string =>
     processes.map((name, i) => `${name} = ${values[i]}`).join(', ');
   const given: (readonly [string, string])[] = processes.map((name, i) => [name, lists[i] || 'no events']);
   given.push(['Messages', [...senders].map(([to, from]) => `${from.name} to ${to.name}`).join(', ') || 'none']);
   if (input.start !== undefined) given.push(['Lamport clocks start at', listValues(starts)]);
+  if (startVectors) given.push(['Vector clocks start at', listValues(startVectors.map(formatVector))]);
   if (input.rates !== undefined) given.push(['A tick adds', listValues(rates)]);
   return given;
 }
 
 function formatRules(all: readonly Stamped[], processes: readonly string[]): readonly WorkingLine[] {
   const rows = all.map((event) => {
-    const { name, processIndex, previous, sender, lamport, lamportRule, entries } = event;
+    const { name, processIndex, sender, lamport, lamportRule, entries, entriesBefore } = event;
     const receivers = namesOf(all.filter((other) => other.sender === event));
     const kinds = [
       sender && `receives from ${sender.name}`,
       receivers.length > 0 && `sends to ${receivers.join(', ')}`,
     ];
-    const own = formatVector(previous?.entries ?? processes.map(() => 0));
+    const own = formatVector(entriesBefore);
     const start = sender === undefined ? own : `max(${own}, ${formatVector(sender.entries)})`;
     const one = formatVector(processes.map((_, i) => Number(i === processIndex)));
     return [

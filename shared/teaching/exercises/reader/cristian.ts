@@ -43,6 +43,8 @@ import {
 export interface Exchange {
   /** The client's clock when it sends the request, if the question gives the client's clock. */
   readonly sentUs: number | undefined;
+  /** How far the client is ahead, if the question gives that but no time of the server. */
+  readonly offset?: Duration | undefined;
   readonly roundTrip: Duration;
   readonly serverUs: number;
   /** The midnight before the server's time, counted from 1970, if the question has a date. */
@@ -56,7 +58,7 @@ export interface GivenTimes extends TimeStyle {
   /** For each field, the student's label of each exchange. */
   readonly labels: ReadonlyMap<Flag, readonly (string | undefined)[]>;
   readonly exchanges: readonly Exchange[];
-  /** Without it, only the accuracy is known, and each `serverUs` is 0. */
+  /** Without it, the new time is not known, and each `serverUs` is 0. */
   readonly hasServerTime: boolean;
   readonly minDelays: readonly [request: Duration, reply: Duration] | undefined;
 }
@@ -251,8 +253,8 @@ function readTimes(form: Form): Read<GivenTimes> {
   const own = (clients ?? []).map(({ name, text }) => {
     if (text === undefined) return {};
     if (sent.length + received.length > 0) throw new InputError('clients', { kind: 'two-clocks', name });
-    if (server.length === 0) throw new InputError('server-time', { kind: 'no-server-time', name });
     const isOffset = /^[+-]/.test(text) || (!isTimeOfDayText(text) && !isNumber(text));
+    if (!isOffset && server.length === 0) throw new InputError('server-time', { kind: 'no-server-time', name });
     form.remark('clients', { kind: isOffset ? 'client-offset' : 'client-clock' });
     if (!isOffset) return { clock: parseTime(form, 'clients', text, isPlain) };
     return { offset: isPlain ? parseTime(form, 'clients', text, true).us : parseOffset('clients', text, 'offset') };
@@ -270,7 +272,7 @@ function readTimes(form: Form): Read<GivenTimes> {
     const reply = server[i];
     const offset = own[i]?.offset;
     if (reply === undefined)
-      return { sentUs: t0?.us ?? (t1 && t1.us - roundTrip), roundTrip, serverUs: 0, midnightUs: undefined };
+      return { sentUs: t0?.us ?? (t1 && t1.us - roundTrip), offset, roundTrip, serverUs: 0, midnightUs: undefined };
     const client = t1 ?? t0;
     const ahead = offset === undefined ? client && differenceOf(client, reply) : offset + half(roundTrip) + shift;
     const sentUs = ahead === undefined ? undefined : reply.us + ahead - (t0 && !t1 ? 0 : roundTrip);

@@ -4,7 +4,15 @@ import type { Flag, Input } from '../fields.ts';
 import { ascending, formatNodes, isRange, type Processes, processNamer } from '../processes.ts';
 import { type Form, InputError, maxNodes, type Read, requireCount, textOr } from './form.ts';
 import { type Item, kindOf, splitList } from './list.ts';
-import { checkProcesses, parseAlgorithm, parseCount, parseIds, readProcesses, requireKnown } from './processes.ts';
+import {
+  checkProcesses,
+  parseAlgorithm,
+  parseCount,
+  parseIds,
+  readProcesses,
+  requireKnown,
+  respellRing,
+} from './processes.ts';
 
 export const ringAlgorithms = ['ring', 'chang-roberts', 'hirschberg-sinclair'] as const;
 
@@ -120,9 +128,11 @@ export function readRing(form: Form): Read<ElectionQuestion<(typeof ringAlgorith
   const { nodes, order } = form.typed;
   const algorithm = parseAlgorithm(textOr(form, 'algorithm', 'ring'), ringAlgorithms);
   const mentioned = Object.values(parseMentions(form.typed, false));
-  if (order === undefined)
-    return readElection(form, algorithm, readProcesses(form, textOr(form, 'nodes', '1-8'), mentioned), 'nodes');
-  const ring = parseIds('order', order, 2);
+  if (order === undefined) {
+    const all = readProcesses(form, respellRing(textOr(form, 'nodes', '1-8')), mentioned);
+    return readElection(form, algorithm, all, 'nodes');
+  }
+  const ring = parseIds('order', respellRing(order), 2);
   const count = nodes === undefined ? ring.ids.length : parseCount(nodes);
   const agrees =
     count === undefined

@@ -3,7 +3,7 @@ import { matchName } from '../../../core/text/names.ts';
 import type { Flag } from '../fields.ts';
 import { actionOf, joinActions, type LogicalEvent, maxProcesses, readEvents } from './events.ts';
 import { type Form, InputError, mismatch, type Read, requireCount, textOr } from './form.ts';
-import { groupItems, insideBrackets, isArrow, splitList, splitRows, splitWords } from './list.ts';
+import { groupItems, insideBrackets, isArrow, splitEntries, splitList, splitRows, splitWords } from './list.ts';
 import { joinValues, matchLabels, parseInteger, readValues } from './values.ts';
 
 export type Vector = readonly number[];
@@ -20,6 +20,8 @@ export interface LogicalQuestion {
   /** One value for each process, which applies only to its Lamport clock. */
   readonly starts: readonly number[];
   readonly rates: readonly number[];
+  /** The vector clock of each process before its first event, if the question gives them. */
+  readonly startVectors?: readonly Vector[] | undefined;
   readonly compared: readonly Compared[];
 }
 
@@ -100,6 +102,36 @@ function readClockValues(form: Form, flag: Flag, names: readonly string[], min: 
   return { numbers, input: form.typed[flag] === undefined ? {} : { [flag]: text } };
 }
 
+/** `list` is the text between a vector's brackets. */
+function parseVector(form: Form, flag: Flag, list: string): Vector {
+  const entries = /,/.test(list) ? readValues(form, flag, list, { isWhole: true }).entries : splitList(list);
+  requireCount(flag, entries.length, 'entries', 2, maxProcesses);
+  return entries.map(({ text }) => parseInteger(flag, text, 0, maxValue, 'whole-number'));
+}
+
+/** `(2,0), (1,6)` or `B=(1,6)`, where A then starts with zeros. A single `(2,0)` lists the Lamport clocks. */
+function readStartVectors(form: Form, names: readonly string[]): readonly Vector[] | undefined {
+  const entries = splitEntries((form.typed.start ?? '').replaceAll(/(?<=[\])]) ?(?=[[(])/g, ','));
+  const isOneList = entries.length === 1 && entries[0]?.label === undefined;
+  if (isOneList || !entries.some(({ text }) => insideBrackets(text))) return undefined;
+  const texts = matchLabels('start', { entries }, names) ?? entries.map(({ text }) => text);
+  if (texts.length !== names.length)
+    throw new InputError('start', { kind: 'one-for-each', count: texts.length, names });
+  const vectors = texts.map((text) => {
+    if (text === undefined) return names.map(() => 0);
+    const list = insideBrackets(text);
+    if (list === undefined) throw mismatch('start', text, 'vectors');
+    return parseVector(form, 'start', list);
+  });
+  for (const [i, vector] of vectors.entries()) {
+    if (vector.length !== names.length) throw new InputError('start', { kind: 'vector-sizes', sizes: [vector.length] });
+    const other = vector.findIndex((count, j) => count > (vectors[j]?.[j] ?? count));
+    if (other >= 0)
+      throw new InputError('start', { kind: 'unknown-events', name: `${names[i]}`, other: `${names[other]}` });
+  }
+  return vectors;
+}
+
 /** The vectors of a row, each with or without a name, or `undefined` if the row names events. */
 function parseVectors(form: Form, row: string): readonly Vector[] | undefined {
   const unnamed = row.replaceAll(/(?<![^\s,])(?:V\(\w+\)|\p{L}\w*) ?[=:] ?(?=[[(<⟨{])/gu, '');
@@ -107,9 +139,7 @@ function parseVectors(form: Form, row: string): readonly Vector[] | undefined {
   if (!lists.some((list) => /^\d/.test(list ?? ''))) return undefined;
   return lists.map((list) => {
     if (list === undefined) throw mismatch('compare', row, 'vectors');
-    const entries = /,/.test(list) ? readValues(form, 'compare', list, { isWhole: true }).entries : splitList(list);
-    requireCount('compare', entries.length, 'entries', 2, maxProcesses);
-    return entries.map(({ text }) => parseInteger('compare', text, 0, maxValue, 'whole-number'));
+    return parseVector(form, 'compare', list);
   });
 }
 
@@ -164,10 +194,13 @@ export function readLogical(form: Form): Read<LogicalQuestion> {
   const { processes, events } = readEvents(form, textOr(form, 'events', 'P1: a b c; P2: d e f; P3: g h'));
   const messages = others.events ? (others.messages ?? 'none') : textOr(form, 'messages', 'b>e,f>h');
   const senders = readMessages(messages, events);
-  const starts = readClockValues(form, 'start', processes, 0);
+  const startVectors = readStartVectors(form, processes);
+  const starts = startVectors
+    ? { numbers: processes.map(() => 0), input: { start: startVectors.map((vector) => `[${vector}]`).join() } }
+    : readClockValues(form, 'start', processes, 0);
   const rates = readClockValues(form, 'rates', processes, 1);
   const compared = readCompared(form, events);
-  const question = { processes, events, senders, starts: starts.numbers, rates: rates.numbers, compared };
+  const question = { processes, events, senders, starts: starts.numbers, startVectors, rates: rates.numbers, compared };
   checkMessages(form, question);
   const rows = listEvents(question).map((list, i) => `${processes[i]}: ${list}`.trim());
   return {

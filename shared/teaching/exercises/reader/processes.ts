@@ -24,19 +24,22 @@ function parseId(flag: Flag, text: string): { id: NodeId; isLetter: boolean; pre
 export const idRange = (first: number, last: number): readonly NodeId[] =>
   Array.from({ length: Math.abs(last - first) + 1 }, (_, i) => nodeId(first + i * Math.sign(last - first)));
 
-/** `3 > 5 > 1` and `3-5-1` are chains, whereas `3-5` is a range. */
-function withArrows(text: string): string {
-  const isChain = /^\w+(?: ?- ?\w+){2,}$/.test(text);
-  return text.replaceAll(isChain ? / ?- ?/g : /(?<=\w) ?> ?(?=\w)/g, '->');
+/**
+ * `3 > 5 > 1`, `3-5-1` and `3, 5, 1, 3` are the ring `3 -> 5 -> 1`. Only a ring is read like this: elsewhere, `A > B`
+ * may say which process is higher.
+ */
+export function respellRing(typed: string): string {
+  const text = unwrap(typed);
+  if (/^\w+(?: ?- ?\w+){2,}$/.test(text)) return text.replaceAll(/ ?- ?/g, '->');
+  return text.replaceAll(/(?<=\w) ?> ?(?=\w)/g, '->').replace(/^(\w+)((?:, ?\w+){2,}), ?\1$/, '$1$2');
 }
 
-/** In the order in which they were typed. A ring, and any chain of arrows, may end with its first id again. */
+/** In the order in which they were typed. A ring of arrows may end with its first id again. */
 export function parseIds(flag: Flag, text: string, min = 1): Processes {
-  const items = splitList(withArrows(unwrap(text)).replaceAll(/,? ?\.{2,} ?,? ?/g, '..'));
+  const items = splitList(unwrap(text).replaceAll(/,? ?\.{2,} ?,? ?/g, '..'));
   const pairs = findPairs(items.map((item) => ({ ...item, label: undefined })));
   if (pairs?.isLikely) throw new InputError(flag, { kind: 'paired-ids', entries: pairs.entries });
-  const isRing = (flag === 'order' && items.length > 3) || isArrow(items.at(-1)?.joiner ?? '');
-  const isClosed = isRing && items.length > 2 && items[0]?.text === items.at(-1)?.text;
+  const isClosed = items.length > 2 && isArrow(items.at(-1)?.joiner ?? '') && items[0]?.text === items.at(-1)?.text;
   const ranges = items.slice(0, isClosed ? -1 : undefined).map((item) => {
     const [first = '', last = first, ...others] = item.text.split(/ ?(?:-|\.\.) ?| (?:to|through) /i);
     if (others.length > 0 || !first || !last) throw mismatch(flag, item.text, 'ids');

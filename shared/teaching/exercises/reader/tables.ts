@@ -14,13 +14,15 @@ const splitCells = (line: string): readonly string[] =>
 
 const isNameAndValue = (line: string): boolean => /^\p{L}[^\t,=:]*[\t,] ?[+-]?\d[^\t,]*$/u.test(line);
 
-/** Above rows of a name and a value, a row without a value is a heading, whatever its words are. */
-function isHeading(line: string, rows: readonly string[]): boolean {
+function hasHeadingWords(line: string): boolean {
   const cells = line.split(/[\t,]/);
   if (/[\d(]/.test(line)) return false;
-  if (cells.length === 2 && cells.every(Boolean) && rows.length > 1 && rows.every(isNameAndValue)) return true;
   return cells.length === 2 ? namesValues.test(cells[1] ?? '') : onlyHeadingWords.test(line);
 }
+
+/** Above rows of a name and a value, a row without a value is a heading, whatever its words are. */
+const standsAboveValues = (line: string, rows: readonly string[]): boolean =>
+  /^[^\t,\d(]+[\t,][^\t,\d(]+$/.test(line) && rows.length > 1 && rows.every(isNameAndValue);
 
 /** The names stand in the first row, and their values below them. Both rows may begin with a heading. */
 function transpose(upper: string, lower: string): string | undefined {
@@ -38,7 +40,8 @@ function transpose(upper: string, lower: string): string | undefined {
   return [...(heading.includes('(') ? [heading] : []), ...own.map((name, i) => `${name}=${values[i]}`)].join('\n');
 }
 
-export function flattenTable(text: string): string {
+/** `onAssumedHeading` gets a first row that is left out although its words are not those of a heading. */
+export function flattenTable(text: string, onAssumedHeading?: (row: string) => void): string {
   const lines = text
     .split('\n')
     // Markdown draws the borders of a table.
@@ -47,8 +50,12 @@ export function flattenTable(text: string): string {
   const [first = '', second = ''] = lines;
   const rest = lines.slice(1);
   if (rest.length === 0) return text;
-  if (isHeading(first.trim(), rest) && rest.every((line) => /\d/.test(line)))
+  if (hasHeadingWords(first.trim()) && rest.every((line) => /\d/.test(line)))
     // In a single row, only the heading shows that a number is a name.
     return rest.length === 1 ? second.trim().replace(/^(\d+)[\t, ]+(?=[+-]?\d)/, '$1=') : rest.join('\n');
+  if (standsAboveValues(first.trim(), rest)) {
+    onAssumedHeading?.(first.trim());
+    return rest.join('\n');
+  }
   return (rest.length === 1 && transpose(first, second)) || (text.includes('|') ? lines.join('\n') : text);
 }

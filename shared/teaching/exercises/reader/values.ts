@@ -75,17 +75,19 @@ function checkLinesOfTwo(flag: Flag, items: readonly LabelledItem[]): void {
 const clockFlags: readonly Flag[] = ['clocks', 'clients', 't0', 't1', 'server-time'];
 
 /** No number begins with a zero, so `0950, 1010` are times of day. */
-function withColons(flag: Flag, entries: readonly LabelledItem[]): readonly LabelledItem[] {
+function withColons(form: Form, flag: Flag, entries: readonly LabelledItem[]): readonly LabelledItem[] {
   const areTimes =
     clockFlags.includes(flag) &&
     entries.every(({ text }) => /^(?:[01]\d|2[0-3])[0-5]\d$/.test(text)) &&
     entries.some(({ text }) => text.startsWith('0'));
-  return areTimes ? entries.map((each) => ({ ...each, text: each.text.replace(/^\d\d/, '$&:') })) : entries;
+  if (!areTimes) return entries;
+  form.remark(flag, { kind: 'times-without-colons' });
+  return entries.map((each) => ({ ...each, text: each.text.replace(/^\d\d/, '$&:') }));
 }
 
 /** With `isWhole`, the numbers have no decimals. If a field needs `count` values, that many items are those values. */
 export function readValues(form: Form, flag: Flag, field: string, { isWhole = false, count = 0 } = {}): Values {
-  const text = respell(flattenTable(field));
+  const text = respell(flattenTable(field, (found) => form.remark(flag, { kind: 'heading', found })));
   // A column may come with a heading such as `Round trip (ms)`, or with the format of its times.
   const [heading = '', note = ''] = /^\p{L}[^\d\n(]*\(([\p{L}:]+)\):?\s+/u.exec(text) ?? [];
   const items = splitEntries(unwrap(isTimeUnit(note) || note.includes(':') ? text.slice(heading.length) : text));
@@ -107,7 +109,7 @@ export function readValues(form: Form, flag: Flag, field: string, { isWhole = fa
   const unit = isTimeUnit(note) ? note : findSharedUnit(typed);
   if (unit !== undefined) form.remark(flag, { kind: 'shared-unit', unit });
   const withUnits = typed.map((each) => (unit && isNumber(each.text) ? { ...each, text: each.text + unit } : each));
-  const entries = withColons(flag, withUnits);
+  const entries = withColons(form, flag, withUnits);
   return { entries, texts: entries.map((entry) => entry.text), doubt: split?.found };
 }
 
@@ -146,7 +148,7 @@ export const rewriteLists =
     );
 
 /** The value for each of `names`, if the values have labels. */
-export function matchLabels(flag: Flag, { entries }: Values, names: readonly string[]) {
+export function matchLabels(flag: Flag, { entries }: Pick<Values, 'entries'>, names: readonly string[]) {
   if (entries.every(({ label }) => label === undefined)) return undefined;
   const owners = entries.map(({ label, text }) => {
     if (label === undefined) throw new InputError(flag, { kind: 'unnamed', found: text });

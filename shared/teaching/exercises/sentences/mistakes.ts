@@ -246,6 +246,8 @@ const onProcesses = {
     `${m.names.join(' -> ')} is a cycle, so ${m.names[0]} would happen before itself: check the direction of each message, and the order of the events`,
   'vector-sizes': (m: { sizes: readonly number[] }) =>
     `the vectors have ${formatAll(m.sizes)} entries, but each needs one for every process`,
+  'unknown-events': (m: Named & { other: string }) =>
+    `the vector of ${m.name} counts more events of ${m.other} than the vector of ${m.other} does, which cannot happen`,
 };
 
 /** Only the command line runs real nodes. */

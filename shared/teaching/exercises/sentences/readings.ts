@@ -86,9 +86,10 @@ export function restateTimes(question: GivenTimes): Readings {
       ),
       noun,
     );
-  const clients = exchanges.map(({ sentUs, roundTrip }, i) =>
-    sentUs === undefined ? `${names?.[i]}` : `${names?.[i]} = ${time(sentUs + roundTrip)}`,
-  );
+  const clients = exchanges.map(({ sentUs, offset, roundTrip }, i) => {
+    if (offset !== undefined) return `${names?.[i]} is ${describeOffset(offset, 'the server', length)}`;
+    return sentUs === undefined ? `${names?.[i]}` : `${names?.[i]} = ${time(sentUs + roundTrip)}`;
+  });
   return {
     ...(names && { clients: countAndList(clients, 'client') }),
     t0: column('t0', 'time', ({ sentUs = 0 }) => time(sentUs)),
@@ -151,7 +152,8 @@ export function restateMutex(question: MutexQuestion): Readings {
   return { nodes, requests: `${countAndList(requests, 'request')}${when}` };
 }
 
-export function restateLogical({ processes, events, senders, starts, rates, compared }: LogicalQuestion): Readings {
+export function restateLogical(question: LogicalQuestion): Readings {
+  const { processes, events, senders, starts, startVectors, rates, compared } = question;
   const rows = processes.map((owner, i) => {
     const own = events.filter(({ processIndex }) => processIndex === i).map(({ name }) => name);
     return `${owner} has ${countAndList(own, 'event')}`;
@@ -168,7 +170,9 @@ export function restateLogical({ processes, events, senders, starts, rates, comp
   return {
     events: rows.join('\n'),
     messages: countAndList(messages, 'message'),
-    start: processes.map((name, i) => `${name} starts at ${starts[i]}`).join(', '),
+    start: processes
+      .map((name, i) => `${name} starts at ${startVectors ? `(${startVectors[i]})` : starts[i]}`)
+      .join(', '),
     rates: processes.map((name, i) => `${name} adds ${rates[i]}`).join(', '),
     compare: shorten(questions).join('\n'),
   };

@@ -14,6 +14,11 @@ export type OtherLabels = { labels: string; other: Flag; otherLabels: string };
 const writers = {
   default: (r: { value: string }, { literal }: Voice) => `Lockstep assumes ${literal(r.value)}.`,
   'decimal-point': (r: Found) => `The point in ${r.found} is read as a decimal point.`,
+  'times-without-colons': () => [
+    'Four digits are read as hours and minutes.',
+    'For plain numbers, leave out the zero at the start.',
+  ],
+  heading: (r: Found) => `The first row, "${r.found}", has no value, so it is read as a heading.`,
   'shared-unit': (r: { unit: string }) => `A value without a unit is read in ${r.unit}.`,
   timestamp: (r: Found & { name: string; time: string }) =>
     `${r.found} is read as the ${r.name} timestamp of ${r.time}.`,

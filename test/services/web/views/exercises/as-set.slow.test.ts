@@ -80,6 +80,23 @@ it.each([
     { adjustmentUs: 2e6, delayUs: 1e5 },
     /./,
   ],
+  [
+    'cristian',
+    { clients: 'MOBILE=+480ms, LAPTOP=-310ms', 'round-trip': '20ms, 40ms' },
+    {
+      clients: [
+        { adjustmentUs: -480e3, accuracyUs: 10e3, newTime: null },
+        { adjustmentUs: 310e3, accuracyUs: 20e3, newTime: null },
+      ],
+    },
+    /MOBILE: The adjustment is -480 ms/,
+  ],
+  [
+    'logical',
+    { events: 'A: r; B: s', messages: 's>r', start: '(2,0), (1,6)' },
+    { events: [{ vector: [3, 7] }, { vector: [1, 7] }] },
+    /max\(\(2,0\), \(1,7\)\)/,
+  ],
   ['berkeley', { clocks: '6:10\n6:04\n6:19' }, { endsAt: '6:11' }, /./],
   ['berkeley', { clocks: 'Master\t7:00:00\nNode 1\t7:00:40\nNode 2\t6:59:50' }, { endsAt: '7:00:10' }, /NODE-1 -30 s/],
   ['berkeley', { clocks: 'X(6:10), Y(6:04), Z(6:19)' }, { endsAt: '6:11' }, /Y \+7 min/],

@@ -60,7 +60,7 @@ it.each([
   ['bully&recover=3', 'add it to “Crashed”'],
   ['bully&down=--nodes', 'found "--nodes"'],
   ['ring&nodes=5&order=3,1,2', 'leave “Processes” empty'],
-  ['berkeley&clocks=1:00,2:00,3:00&round-trip=2ms', 'B, C'],
+  ['berkeley&clocks=1:00,2:00,3:00,4:00&round-trip=2ms,4ms', 'B, C, D'],
   ['berkeley&clocks=1,2&limit=1s', 'without a unit'],
   ['berkeley&clocks=1,99999', 'within 43200'],
   ['cristian&t0=3:00', 'give this time too, or “Round trips”'],
