@@ -1,5 +1,6 @@
 /** What Lockstep says about a process while it runs: the cause, and a remedy. */
 import { describeDuration } from '../../shared/core/text/duration.ts';
+import { printable } from '../../shared/core/text/printable.ts';
 import { formatCommand } from '../common/program/command.ts';
 import { maxLines } from './output.ts';
 import type { Python } from './programs.ts';
@@ -7,6 +8,8 @@ import type { Python } from './programs.ts';
 interface Context {
   readonly python: Python;
   readonly delayUs: number;
+  /** The program of the process that the note is about. */
+  readonly file: string;
 }
 
 const oneForEach = 'Advice: start one process for each node, as in "client.py KMC" "client.py MIT".';
@@ -20,8 +23,8 @@ function describeMissing(module: string, { python }: Context): string {
 
 const texts = {
   'missing-module': describeMissing,
-  'own-package': (folder) =>
-    `Python has not searched your working folder for ${folder}. Put PYTHONPATH=. before the file, as in "PYTHONPATH=. ${folder}/main.py".`,
+  'own-package': (folder, { file }) =>
+    `Python has not searched your working folder for ${folder}. Put PYTHONPATH=. before the file, as in "PYTHONPATH=. ${printable(file)}".`,
   crash: (error) => `It has crashed with ${error}. Its traceback names the line to look at.`,
   'python-2': (error) =>
     `It has crashed with ${error}. Python 2 accepts such code, but Lockstep runs only Python 3. Rewrite the line that is shown above.`,

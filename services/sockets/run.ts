@@ -341,7 +341,8 @@ export class SocketRun {
   }
 
   #showNote(process: number, cause: Cause, subject: string): void {
-    const text = describeCause(cause, subject, this.#setup);
+    const { python, delayUs, programs } = this.#setup;
+    const text = describeCause(cause, subject, { python, delayUs, file: programs[process]?.file ?? '' });
     this.#show(process, presentMoment(), { kind: 'note', text, times: [], cause });
   }
 

@@ -193,8 +193,8 @@ describe.runIf(canIsolate)('lockstep sockets', () => {
   it('says how to start a file of a package, and that works', async () => {
     const folder = writePrograms({});
     mkdirSync(join(folder, 'lab'));
-    writeFileSync(join(folder, 'lab/main.py'), 'import lab');
-    const { out } = await startSockets(folder, ['lab/main.py']).ended;
+    writeFileSync(join(folder, 'lab/server.py'), 'import lab');
+    const { out } = await startSockets(folder, ['lab/server.py']).ended;
     const [, advised] = /as in "(PYTHONPATH.*)"/.exec(out);
     expect((await startSockets(folder, [advised]).ended).code).toBe(0);
   });
