@@ -85,7 +85,7 @@ const edits = {
       'console.log(this.adjust(time + oneWay - this.clock))',
     ],
   ],
-  berkeley: [['this.adjust(by)', 'this.adjust(by), console.log(by)']],
+  berkeley: [['this.adjust(by)', 'console.log(by, this.adjust(by))']],
   bully: [['this.follow(leader);', 'this.follow(leader); console.log(leader);']],
   ring: [
     followsRing,
@@ -100,21 +100,29 @@ export function runOn(exercise, input, launch = launchInProcess(`solutions/${exe
   return { task, account: playTask(task, run, { language: 'javascript' }), worked: simulateTask(prepared) };
 }
 
+/** A plain number, or a time of day with or without seconds. */
+const toSeconds = (time) =>
+  time.split(':').reduce((total, part, i, { length }) => total + part * (length === 1 ? 1 : 60 ** (2 - i)), 0);
+
 /** `printed` has the last text of each node. */
 const comparisons = {
   cristian(printed, { result }, input) {
     for (const { name, newTime, adjustmentUs } of result.clients) {
       // Without given times, each run has its own delays.
       if (input['server-time'] === undefined) expect(printed.has(name), name).toBe(true);
-      else {
-        const seconds = newTime.split(':').reduce((total, part) => 60 * total + Number(part), 0);
-        expect(Number(printed.get(name)), `${name}, adjusted by ${adjustmentUs}`).toBeCloseTo(seconds, 5);
-      }
+      else expect(Number(printed.get(name)), `${name}, adjusted by ${adjustmentUs}`).toBeCloseTo(toSeconds(newTime), 5);
     }
   },
-  berkeley(printed, { result }) {
-    for (const { name, adjustmentUs } of result.clocks)
-      expect(Number(printed.get(name)), name).toBeCloseTo(adjustmentUs / 1e6, 5);
+  berkeley(printed, { result }, input, { summary }) {
+    const workedTime = toSeconds(input.clocks.split(',')[0]) + result.clocks[0].adjustmentUs / 1e6;
+    const [, statedDelay] = /clocks run on during the ([\d.]+) s/.exec(summary.join());
+    for (const { name, adjustmentUs } of result.clocks) {
+      const [adjustment, time] = printed.get(name).split(' ').map(Number);
+      expect(adjustment, name).toBeCloseTo(adjustmentUs / 1e6, 5);
+      expect(time, name).toBeGreaterThanOrEqual(workedTime);
+      // The sentence gives whole milliseconds.
+      expect(time - workedTime, name).toBeLessThanOrEqual(Number(statedDelay) + 0.001);
+    }
   },
   bully: (printed, { result }) => expect(new Set(printed.values())).toContain(`${toId(result.winner)}`),
   ring(printed, { working }) {
@@ -133,7 +141,7 @@ export function toEntry(exercise, { task, account, worked }) {
 export function expectAgreement(exercise, input) {
   const { task, account, worked } = runOn(exercise, input);
   expect([account.isCorrect, account.outputRemark], account.summary.join('\n')).toEqual([true, undefined]);
-  comparisons[exercise](new Map(account.printed.map((line) => line.split(/: +/))), worked, input);
+  comparisons[exercise](new Map(account.printed.map((line) => line.split(/: +/))), worked, input, account);
   if (task.election !== undefined) expect(account.result.winner).toBe(toId(worked.result.winner));
   expect(toEntry(exercise, { task, account, worked }).sections.join()).toContain(account.output.join('\n'));
 }
