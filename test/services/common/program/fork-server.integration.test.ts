@@ -78,6 +78,7 @@ describe.runIf(hasPython && hasSignals)('a fork', () => {
   test.each([
     ['open("log.txt", "a").write("a")', undefined],
     ['random.random()', expect.objectContaining({ invariant: 'program.determinism' })],
+    ['id(object())', expect.objectContaining({ invariant: 'program.determinism' })],
     ['sys.exit(3)', expect.objectContaining({ message: expect.stringContaining('code 3') })],
   ])('gives the ordinary result for a program that starts with %s', async (expression, expected) => {
     const cwd = temporaryFolder();
