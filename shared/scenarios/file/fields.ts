@@ -134,11 +134,11 @@ const estimator = choice(['single', 'min-rtt', 'intersection']);
 
 type Fields<C> = Partial<Record<keyof NonNullable<C>, z.ZodType>>;
 const clockSettingDescriptions: Readonly<Record<string, string>> = {
-  period: 'The time between rounds. Default: 2s.',
+  period: 'The time between rounds. Default: 2s, or 5s with large drifts.',
   settle: 'The wait before the first round. Default: 500ms.',
   voidAfter: 'An error bound is withdrawn after this long without a correction. Default: 1000s.',
-  rho: 'The assumed drift, in ppm. Default: 200.',
-  discipline: 'How measured offsets become corrections. Default: strip.',
+  rho: 'The assumed drift, in ppm. Default: 200, or 10000 with large drifts.',
+  discipline: 'How measured offsets become corrections. Default: strip, or offset with large drifts.',
   answerWithin: 'The timeout for a reply. Default: 200ms.',
   acceptWithin: 'The longest accepted round trip. Default: 200ms.',
   leastDelay: 'The assumed shortest delay. Default: 0ms.',
@@ -146,8 +146,9 @@ const clockSettingDescriptions: Readonly<Record<string, string>> = {
   attempts: 'The most requests for one reading. Default: 8.',
   estimator: 'How the round trips give one offset. Default: min-rtt.',
   gather: 'The wait for reports; at most three quarters of a period is used. Default: 250ms.',
-  gamma: 'Clocks that are further apart are not averaged together. Default: 20ms.',
-  repeatAbove: 'With this, offset sends one poll, and repeats it while the round trip is longer. Default: none.',
+  gamma: 'Clocks that are further apart are not averaged together. Default: 20ms, plus 2ρT with large drifts.',
+  repeatAbove:
+    'If this is set, the discipline offset polls each member once, and again after a longer round trip than this. Default: none, or 25ms with large drifts.',
   probes: 'The polls of each clock in a round. Default: 5.',
   average: 'How the clocks are averaged. Default: gamma.',
   firstRound: 'What the first round takes if no majority of the clocks agrees. Default: usual.',
