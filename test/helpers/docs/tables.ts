@@ -30,10 +30,11 @@ import { scenarioFileSchema } from '../../../shared/scenarios/file/fields.ts';
 import { jsonSchemaOf } from '../../../shared/scenarios/file/json-schema.ts';
 import { assignmentFileSchema } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { assignmentInvariants } from '../../../shared/teaching/assignments/invariants.ts';
-import { describeSpecialCases } from '../../../shared/teaching/assignments/stages/special-cases.ts';
+import { allFlags } from '../../../shared/teaching/exercises/fields.ts';
 import { assignments } from '../built-in-assignments.ts';
 import { loadProgram } from '../interface/source.ts';
 import { composeVariables } from '../interface/variables.ts';
+import { type Audience, audienceOfField, audienceOfVariable } from './audiences.ts';
 
 const written = Symbol('a cell that is written in the page');
 /** The text of a `written` cell in a new row. */
@@ -84,8 +85,10 @@ const help = new Help();
 const program = await loadProgram();
 
 const faults = program.commands.filter(isFault);
+/** The page on the command line explains these once. */
+const clusterOptions = ['--project', '--kubernetes'];
 const ownOptionsOf = ({ options }: Command) =>
-  options.filter(({ long = '' }) => !['--json', '--project', '--kubernetes'].includes(long));
+  options.filter(({ long = '' }) => !['--json', ...clusterOptions].includes(long));
 
 /** A code block does not wrap by itself. */
 function wrapSynopsis([first, ...words]: string[]) {
@@ -101,25 +104,21 @@ function commandSection(command: Command, prefix = ''): string {
   const name = `${prefix}${command.name()}`;
   const subcommands = command.commands.map((subcommand) => commandSection(subcommand, `${name} `));
   if (subcommands.length > 0) return subcommands.join('\n\n');
-  const options = command.options.filter(({ hidden }) => !hidden);
-  // The options of an exercise are also the parameters of its URL, and a reader with only a browser has no `--help`.
-  const hasTable = name === 'exercise';
+  const options = command.options.filter(({ hidden, long = '' }) => !hidden && !clusterOptions.includes(long));
+  // The inputs of an exercise are also the parameters of its URL, and a reader with only a browser has no `--help`.
+  const inputs = options.filter((option) => name === 'exercise' && allFlags.some((flag) => flag === option.name()));
   // Options must come before `--`.
   const [usage = '', ...program] = command
     .usage()
     .replace('[options]', '')
     .trim()
     .split(/ *(?=\[-- |(?<!\[)-- )/);
-  const named = hasTable ? ['[options]'] : options.map(({ flags }) => `[${flags}]`);
+  const others = options.filter((option) => !inputs.includes(option)).map(({ flags }) => `[${flags}]`);
+  const named = inputs.length > 0 ? ['[inputs]', ...others] : others;
   const synopsis = wrapSynopsis(['lockstep', name, usage, ...named, ...program].filter(Boolean));
   const parts = [`### ${name}`, `${prose(capitalise(command.description()))}.`, `\`\`\`text\n${synopsis}\n\`\`\``];
-  if (hasTable) {
-    const rows = [
-      ...command.registeredArguments.map((each) => [code(each.name()), prose(help.argumentDescription(each))]),
-      ...options.map((each) => [code(each.flags), prose(help.optionDescription(each))]),
-    ];
-    parts.push(table(['Argument', 'Meaning'], rows));
-  }
+  const rows = inputs.map((each) => [code(each.flags), prose(help.optionDescription(each))]);
+  if (rows.length > 0) parts.push(table(['Input', 'Meaning'], rows));
   return parts.join('\n\n');
 }
 
@@ -141,29 +140,36 @@ const consoleVariables = findConsoleVariables();
 const defaultOf = ({ type }: Variable): string | undefined =>
   type !== undefined && 'defaultValue' in type.def ? type.def.defaultValue?.toString() : undefined;
 
+const compose = read('docker-compose.yml');
+const allVariables: Readonly<Record<string, Variable>> = { ...consoleVariables, ...nodeVariables };
+
+/** The default that Compose gives to a variable that it takes from the shell. */
+const composeDefaultOf = (name: string): string | undefined =>
+  new RegExp(`\\$\\{${name}:-((?:[^{}]|\\{[^}]*\\})*)\\}`).exec(compose)?.[1];
+
+/** A default is written in the page, unless the schema has one that Compose leaves as it is. */
+function defaultCell(name: string, variable: Variable): Cell {
+  const own = defaultOf(variable);
+  return own && (composeDefaultOf(name) ?? own) === own ? code(own) : written;
+}
+
 const variableTable = (entries: readonly (readonly [string, Variable])[], before: string) =>
   table(
     ['Variable', 'Meaning', 'Default', 'Allowed'],
-    entries.map(([name, variable]) => [
-      code(name),
-      written,
-      defaultOf(variable) ? code(defaultOf(variable)) : written,
-      prose(variable.allowed),
-    ]),
+    entries.map(([name, variable]) => [code(name), written, defaultCell(name, variable), prose(variable.allowed)]),
     before,
   );
 
-/**
- * The variables that Compose takes from the shell. `isPlain`: a program reads the variable, and Compose leaves its
- * default as it is.
- */
-const compose = read('docker-compose.yml');
-const allVariables: Readonly<Record<string, Variable>> = { ...consoleVariables, ...nodeVariables };
-const composeSettings = composeVariables(compose).map((name) => {
-  const fallback = new RegExp(`\\$\\{${name}:-((?:[^{}]|\\{[^}]*\\})*)\\}`).exec(compose)?.[1];
-  const variable = allVariables[name];
-  return { name, fallback, isPlain: variable !== undefined && [undefined, defaultOf(variable)].includes(fallback) };
-});
+const nodeVariableTable = (audience: Audience, before: string) =>
+  variableTable(
+    Object.entries(nodeVariables).filter(([name]) => audienceOfVariable(name) === audience),
+    before,
+  );
+
+function listIgnoredByCompose(): readonly string[] {
+  const taken = [compose, read('docker-compose.program.yml')].flatMap(composeVariables);
+  return Object.keys(allVariables).filter((name) => !taken.includes(name));
+}
 
 /** The keys of an event, except those that the page explains once. A union has the keys of all its forms. */
 function keysOf(schema: z.core.$ZodType, common: readonly string[]): string {
@@ -209,10 +215,10 @@ function messageTable(family: string, before: string) {
 function invariantTable(topics: readonly string[], before: string) {
   const names = invariants.filter((name) => topics.some((topic) => name.startsWith(`${topic}.`)));
   const rows = names.map((name): Cell[] => {
-    const { statement, source } = invariantDescriptions[name] ?? assert.fail(`${name} has no description`);
-    return [code(name), statement, source, written];
+    const { statement } = invariantDescriptions[name] ?? assert.fail(`${name} has no description`);
+    return [code(name), statement, written];
   });
-  return table(['Invariant', 'Property', 'Source', 'Assumptions'], rows, before);
+  return table(['Invariant', 'Property', 'Assumptions'], rows, before);
 }
 
 /** A stage that several assignments share takes one row. */
@@ -231,24 +237,33 @@ function stageTable(workload: string) {
   return table(['Stage', 'What happens', 'Seeds', 'Assignments'], rows);
 }
 
-function specialCaseTable() {
-  const cases = Object.values(assignments).flatMap(({ name: assignment, stages }) =>
-    stages.flatMap(({ name, rules }) => describeSpecialCases(rules).map((text) => ({ assignment, name, text }))),
-  );
-  const rows = [...Map.groupBy(cases, ({ text }) => text)].map(([text, same]) => [
-    code(firstOf(same).name),
-    text,
-    codes(same.map(({ assignment }) => assignment)),
-  ]);
-  return table(['Stage', 'What happens', 'Assignments'], rows);
-}
-
-function metricRow([name, { kind, help: meaning, labels, on, buckets }]: readonly [string, Metric]) {
+function metricRow([name, { kind, help: meaning, labels, buckets }]: readonly [string, Metric]) {
   const labelTexts = Object.entries(labels).map(
     ([label, values]) => code(label) + (Array.isArray(values) ? ` (${values.join(', ')})` : ''),
   );
-  const type = buckets === undefined ? kind : `${kind}, ${buckets[0]} to ${buckets.at(-1)} s`;
-  return [code(name), prose(meaning), type, labelTexts.join(', '), on.length === 4 ? 'all' : on.join(', ')];
+  assert.equal(name.endsWith('_total'), kind === 'counter', 'metrics.md says that only a counter ends in _total');
+  const range = buckets === undefined ? '' : ` A histogram, ${buckets[0]} to ${buckets.at(-1)} s.`;
+  return [code(name), prose(meaning) + range, labelTexts.join(', ')];
+}
+
+const exporterHeadings: Readonly<Record<string, string>> = {
+  'member,device,ledger,console': 'Every node and the console',
+  'member,device,ledger': 'Every node',
+  'member,device': 'Members and devices',
+  member: 'Members',
+  ledger: 'The ledger',
+  console: 'The console',
+};
+
+/** One table for each set of programs that export metrics. */
+function metricTables(): string {
+  const groups = Map.groupBy(Object.entries<Metric>(metrics), ([, { on }]) => on.join());
+  assert.deepEqual([...groups.keys()].toSorted(), Object.keys(exporterHeadings).toSorted());
+  const sections = Object.entries(exporterHeadings).map(([exporters, heading]) => {
+    const rows = groups.get(exporters)?.map(metricRow) ?? [];
+    return `### ${heading}\n\n${table(['Metric', 'Meaning', 'Labels'], rows)}`;
+  });
+  return sections.join('\n\n');
 }
 
 /** In a JSON Schema, `true` and `false` are schemas too. */
@@ -289,10 +304,9 @@ function fieldRows(schema: JsonSchema, parent = ''): readonly (readonly string[]
 }
 
 /** Fields that differ only in their parent, such as the `period` of both clock algorithms, take one row. */
-function fieldTable(schema: z.ZodType) {
-  const groups = Map.groupBy(fieldRows(jsonSchemaOf(schema)), ([path = '', ...cells]) =>
-    [path.split('.').at(-1), ...cells].join('|'),
-  );
+function fieldTable(schema: z.ZodType, isListed = (_path: string): boolean => true) {
+  const listed = fieldRows(jsonSchemaOf(schema)).filter(([path = '']) => isListed(path.replaceAll('`', '')));
+  const groups = Map.groupBy(listed, ([path = '', ...cells]) => [path.split('.').at(-1), ...cells].join('|'));
   const rows = [...groups.values()].map((same) => [same.map(([path]) => path).join(', '), ...firstOf(same).slice(1)]);
   return table(['Field', 'Meaning', 'Default', 'Values'], rows);
 }
@@ -303,8 +317,6 @@ function prometheusRules(file: string): readonly PrometheusRule[] {
   ).groups;
   return groups.flatMap(({ rules }) => rules);
 }
-
-const algorithmFamilies = { CLOCK: clockAlgorithms, DISCIPLINE: disciplines, ELECTION: elections, MUTEX: locks };
 
 /** Each generator gets the present text between its markers. */
 export const generators: Readonly<Record<string, (before: string) => string>> = {
@@ -330,34 +342,35 @@ export const generators: Readonly<Record<string, (before: string) => string>> = 
       ]),
     ),
 
-  'node-variables': (before) => variableTable(Object.entries(nodeVariables), before),
+  'student-variables': (before) => nodeVariableTable('student', before),
+  'deployment-variables': (before) => nodeVariableTable('deployment', before),
+  'research-variables': (before) => nodeVariableTable('research', before),
   'console-variables': (before) =>
     variableTable(
       Object.entries(consoleVariables).filter(([name]) => !(name in nodeVariables)),
       before,
     ),
-  'shared-variables': () => `${codes(Object.keys(consoleVariables).filter((name) => name in nodeVariables))}.`,
   'compose-variables': (before) =>
     table(
-      ['Variable', 'Meaning', 'Default in Compose'],
-      composeSettings
-        .filter(({ isPlain }) => !isPlain)
-        .map(({ name, fallback }) => [code(name), written, /^[^$,]+$/.test(fallback ?? '') ? code(fallback) : written]),
+      ['Variable', 'Meaning', 'Default'],
+      composeVariables(compose)
+        .filter((name) => !(name in allVariables))
+        .map((name) => [code(name), written, code(composeDefaultOf(name))]),
       before,
     ),
-  'passed-variables': () => `${codes(composeSettings.filter(({ isPlain }) => isPlain).map(({ name }) => name))}.`,
+  'ignored-variables': () => `${codes(listIgnoredByCompose().toSorted())}.`,
   algorithms: () =>
     table(
-      ['Setting', 'Algorithm', 'Source'],
-      Object.entries(algorithmFamilies).flatMap(([variable, family]) =>
-        Object.values(family)
-          .filter(({ name }) => name !== 'program')
-          .map(({ name, title, source }) => [
-            code(name === 'marzullo' ? 'SERVERS=all' : `${variable}=${name}`),
-            title,
-            [source].flat().join(', '),
-          ]),
-      ),
+      ['Algorithm', 'Source'],
+      [clockAlgorithms, elections, locks]
+        .flatMap((family) => Object.values(family))
+        .filter(({ name }) => name !== 'program')
+        .map(({ name, source }) => [code(name), [source].flat().join(', ')]),
+    ),
+  disciplines: () =>
+    table(
+      ['Discipline', 'Method', 'Source'],
+      Object.values(disciplines).map(({ name, title, source }) => [code(name), title, [source].flat().join(', ')]),
     ),
 
   'clock-invariants': (before) => invariantTable(['clock', 'berkeley'], before),
@@ -383,7 +396,6 @@ export const generators: Readonly<Record<string, (before: string) => string>> = 
   'election-stages': () => stageTable('election'),
   'logical-stages': () => stageTable('logical'),
   'lock-stages': () => stageTable('mutex'),
-  'special-cases': specialCaseTable,
   'assignment-invariants': (before) =>
     table(
       ['Invariant', 'Property', 'Checked in'],
@@ -402,7 +414,7 @@ export const generators: Readonly<Record<string, (before: string) => string>> = 
       before,
     ),
 
-  metrics: () => table(['Metric', 'Meaning', 'Type', 'Labels', 'Exported by'], Object.entries(metrics).map(metricRow)),
+  metrics: metricTables,
   'recording-rules': (before) =>
     table(
       ['Series', 'Meaning'],
@@ -422,7 +434,8 @@ export const generators: Readonly<Record<string, (before: string) => string>> = 
     ),
 
   'assignment-fields': () => fieldTable(assignmentFileSchema),
-  'scenario-fields': () => fieldTable(scenarioFileSchema),
+  'scenario-fields': () => fieldTable(scenarioFileSchema, (path) => audienceOfField(path) === 'student'),
+  'research-fields': () => fieldTable(scenarioFileSchema, (path) => audienceOfField(path) === 'research'),
 };
 
 const generatedBlock = /^<!-- generated: ([\w-]+) -->\n(.*?)^<!-- end -->$/gms;
