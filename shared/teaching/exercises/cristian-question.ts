@@ -137,7 +137,7 @@ interface Row {
   readonly sample: EventOf<'cristian.sampled'>;
   readonly serverUs: number;
   readonly midnightUs: number | undefined;
-  readonly offset: Duration | undefined;
+  readonly offset: number | undefined;
   readonly roundTrip: Duration;
   readonly client: { readonly sentUs: number; readonly receivedUs: number } | undefined;
 }

@@ -38,7 +38,7 @@ const nodeFaultCommands: Readonly<Record<string, CommandHelp>> = {
     description: "set the drift rate of a node's raw clock",
     namesRawClock: true,
     args: '<rate>',
-    examples: ['drift kmc 200ppm', 'drift 3 -50ppm', 'drift mit 1200ppm'],
+    examples: ['drift kmc 8000ppm', 'drift 3 -5000ppm', 'drift mit 30000ppm'],
   },
   wander: {
     description: "change a node's drift rate every second by a random amount; <rate> is its standard deviation",

@@ -12,7 +12,7 @@ import { FaultFields } from './fields.tsx';
 
 const faults = {
   step: { text: 'step (ms)', initial: 500, min: -3_600_000, max: 3_600_000 },
-  drift: { text: 'drift (ppm)', initial: 1_200, min: -100_000, max: 100_000 },
+  drift: { text: 'drift (ppm)', initial: 30_000, min: -100_000, max: 100_000 },
   freeze: { text: 'freeze', initial: 0, min: 0, max: 0 },
 } as const;
 

@@ -44,7 +44,7 @@ export interface Exchange {
   /** The client's clock when it sends the request, if the question gives the client's clock. */
   readonly sentUs: number | undefined;
   /** How far the client is ahead, if the question gives that but no time of the server. */
-  readonly offset?: Duration | undefined;
+  readonly offset?: number | undefined;
   readonly roundTrip: Duration;
   readonly serverUs: number;
   /** The midnight before the server's time, counted from 1970, if the question has a date. */
