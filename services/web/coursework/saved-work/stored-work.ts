@@ -2,13 +2,14 @@
 import { batch } from '@preact/signals';
 import { formatAll } from '../../../../shared/core/text/plural.ts';
 import { type SheetTask, sheetTasks } from '../../../../shared/teaching/exercises/examples.ts';
+import type { Flag, Input } from '../../../../shared/teaching/exercises/fields.ts';
 import { programNameOf } from '../../../starter/languages.ts';
 import { isFromFolder, type ProgramKey, parseProgramKey } from '../../../starter/program-key.ts';
 import type { StoredData } from '../../data/storage/stored-data.ts';
 import type { Drafts } from '../programs/drafts.ts';
 import { keepNewest, readEntries, writeEntries } from '../programs/entries.ts';
 import { fileNameOf, isProgram, listPrograms, recoverFileNames } from './programs.ts';
-import { isSameInput, type Numbers, type Remembered } from './remembered.ts';
+import { type Numbers, type Remembered, withoutEmptyFields } from './remembered.ts';
 import { type SavedWork, type WorkProgram, writeWorkZip } from './zip-writer.ts';
 
 export interface Stores {
@@ -67,11 +68,16 @@ export function listWork({ numbers, programs }: Part): readonly string[] {
   return [...programs.map(nameProgram), ...(tasks.length === 0 ? [] : [`the numbers of ${which}`])];
 }
 
-/** The tasks for which the student has typed other numbers than the file has. */
+/** Whether `whole` has all that is typed in `part`. An empty field has nothing to lose. */
+const isPartOf = (part: Input, whole: Input): boolean =>
+  Object.entries(withoutEmptyFields(part)).every(([flag, text]) => whole[flag as Flag] === text);
+
+/** The tasks for which the student has typed numbers that neither the file nor the task's example has. */
 const listConflicts = (own: Numbers, opened: Numbers): readonly SheetTask[] =>
-  sheetTasks.filter(({ task }) => {
+  sheetTasks.filter(({ task, input: example }) => {
     const typed = own[task];
-    return typed !== undefined && !isSameInput(typed, opened[task] ?? typed);
+    const inFile = opened[task];
+    return typed !== undefined && inFile !== undefined && !isPartOf(typed, inFile) && !isPartOf(typed, example);
   });
 
 export interface Comparison {

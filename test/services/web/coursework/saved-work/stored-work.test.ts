@@ -218,3 +218,18 @@ it('puts the version of an assignment that was changed last at the top, also aft
     ]);
   }
 });
+
+it.each([
+  [{ nodes: '', down: ' ', initiator: '' }, 'file'],
+  [{ nodes: '6', down: '', initiator: '2' }, 'file'],
+  [{ nodes: '10', down: '', initiator: '5' }, 'file'],
+  [{ nodes: '7', down: '', initiator: '2' }, 'browser'],
+  [{ nodes: '10', down: '10', initiator: '2' }, 'browser'],
+])('keeping both with %j in the browser takes the numbers of the %s', (typed, winner) => {
+  const task = sheetTasks.find((each) => each.task === 'task-3');
+  const inFile = { nodes: '6', down: '6', initiator: '2' };
+  const browser = browserOn(storageOf());
+  browser.remembered.remember(task, typed, task.input);
+  storeWork(browser, withNumbers({ [task.task]: inFile }), 'keep');
+  expect(browser.remembered.inputOf(task)).toEqual(winner === 'file' ? inFile : typed);
+});
