@@ -13,7 +13,7 @@ type Content = Uint8Array | { readonly refused: string };
 const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const depthOf = (path: string): number => path.split('/').length;
 
-async function readContent(file: Blob): Promise<Content> {
+export async function readContent(file: Blob): Promise<Content> {
   if (file.size > maxFileBytes) return fileTooLarge;
   try {
     return new Uint8Array(await file.arrayBuffer());

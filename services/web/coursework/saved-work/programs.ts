@@ -1,4 +1,7 @@
-/** Which stored texts are programs, what their files are called, and which language counts. The functions read signals. */
+/**
+ * Which stored texts are programs, how one is replaced, what their files are called, and which language counts. The
+ * functions read signals.
+ */
 import { programNameOf } from '../../../starter/languages.ts';
 import { isFromFolder, type ProgramKey, parseProgramKey } from '../../../starter/program-key.ts';
 import { listSkeletonVersions } from '../../../starter/skeleton-versions.ts';
@@ -24,6 +27,19 @@ const skeletons: ReadonlySet<string> = new Set(
 export function isProgram(drafts: Drafts, key: string, text: string): boolean {
   const bare = withoutSpace(text);
   return bare !== '' && !skeletons.has(bare) && bare !== withoutSpace(drafts.skeletonOf(key) ?? '');
+}
+
+/** The editor has only one line ending. */
+export const forEditor = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
+
+/** The text that is replaced becomes an other text. */
+export function replaceText(drafts: Drafts, key: string, text: string): void {
+  const old = drafts.read(key);
+  const mayReplace = old === undefined || old === text || !isProgram(drafts, key, old) || drafts.setAside(key, old);
+  // Without room for a copy, the old text counts as unseen, and so stays in the storage.
+  drafts.save(key, text, mayReplace ? old : undefined);
+  if (drafts.listUnsaved().includes(key)) return;
+  for (const other of drafts.otherTextsOf(key)) if (other.text === text) drafts.remove(other.key);
 }
 
 /** A lecturer's skeleton may have another name than the assignment. */

@@ -8,7 +8,7 @@ import { isFromFolder, type ProgramKey, parseProgramKey } from '../../../starter
 import type { StoredData } from '../../data/storage/stored-data.ts';
 import type { Drafts } from '../programs/drafts.ts';
 import { keepNewest, readEntries, writeEntries } from '../programs/entries.ts';
-import { fileNameOf, isProgram, listPrograms, recoverFileNames } from './programs.ts';
+import { fileNameOf, isProgram, listPrograms, recoverFileNames, replaceText } from './programs.ts';
 import { type Numbers, type Remembered, withoutEmptyFields } from './remembered.ts';
 import { type SavedWork, type WorkProgram, writeWorkZip } from './zip-writer.ts';
 
@@ -105,16 +105,6 @@ export function compareWork(own: SavedWork, opened: SavedWork): Comparison {
       programs: own.programs.filter((program) => !isReplaced(program) && hasExtraText(program)),
     },
   };
-}
-
-/** The text that is replaced becomes an other text. */
-function replaceText(drafts: Drafts, key: string, text: string): void {
-  const old = drafts.read(key);
-  const mayReplace = old === undefined || old === text || !isProgram(drafts, key, old) || drafts.setAside(key, old);
-  // Without room for a copy, the old text counts as unseen, and so stays in the storage.
-  drafts.save(key, text, mayReplace ? old : undefined);
-  if (drafts.listUnsaved().includes(key)) return;
-  for (const other of drafts.otherTextsOf(key)) if (other.text === text) drafts.remove(other.key);
 }
 
 function storeProgram(drafts: Drafts, { key, fileName, text, otherTexts }: WorkProgram): void {

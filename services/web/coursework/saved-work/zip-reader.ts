@@ -10,6 +10,7 @@ import { languages, type SourceFile } from '../program-runner/messages.ts';
 import { assignmentFolder } from '../programs/archive.ts';
 import { type AssignmentLink, toEntries } from '../programs/entries.ts';
 import { packagedNames, starterProgram } from '../programs/starter-files.ts';
+import { forEditor } from './programs.ts';
 import { areNumbers, pickNumbers } from './remembered.ts';
 import { type Allowance, createAllowance, openZip, Refusal, type Unpacked, type ZipFiles } from './unzip.ts';
 import { isFromMacos, isWorthNaming, openWorkFolder, type WorkFolder } from './work-folder.ts';
@@ -46,9 +47,6 @@ function findFolder(files: ZipFiles): string | undefined {
   if (found.length > 1) throw new Refusal(`it has work in several folders, such as ${formatAll(found.slice(0, 2))}`);
   return found[0];
 }
-
-/** The editor has only one line ending. */
-const forEditor = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
 
 async function readPrograms(
   folder: WorkFolder,
