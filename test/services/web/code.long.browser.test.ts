@@ -10,6 +10,7 @@ import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
 import { bullyInJavaScript, type CodeView, codeViewOf } from '../../helpers/browser/code-view.ts';
+import { dropFile } from '../../helpers/browser/lab-record.ts';
 import { startSimulated } from '../../helpers/browser/simulated.ts';
 import { type Site, serveSite } from '../../helpers/browser/site.ts';
 import { assignments } from '../../helpers/built-in-assignments.ts';
@@ -161,6 +162,36 @@ describe('with JavaScript', () => {
     await code.write('// mine');
     for (const key of ['ControlOrMeta+a', 'Escape', 'Tab']) await page.keyboard.press(key);
     expect(await page.evaluate('document.activeElement.textContent')).toBe('Instructions (TASK.md)');
+  });
+
+  it('offers to replace the program with a dropped file, and keeps the old text', async () => {
+    await code.write('// mine');
+    const file = { name: 'other.js', bytes: Buffer.from('// dropped\r\n') };
+    await dropFile(page, file);
+    await button('Cancel').click();
+    expect(await code.download('bully.mjs')).toBe('// mine');
+    await code.choose('bully', 'Python');
+    await dropFile(page, file);
+    await button('Replace').click();
+    expect(await code.download('bully.mjs')).toBe('// dropped\n');
+    await button('Show the other version').click();
+    await button('Swap: make this my program').click();
+    expect(await code.download('bully.mjs')).toBe('// mine');
+    page.once('dialog', (dialog) => void dialog.accept());
+    await button('Remove the other version').click();
+
+    await dropFile(page, { name: 'binary.js', bytes: [0] });
+    await page.getByRole('alert').filter({ hasText: 'binary.js' }).getByRole('button', { name: 'Close' }).click();
+    expect(await code.download('bully.mjs')).toBe('// mine');
+  });
+
+  it('says that a method is defined twice, and leads to the one that is used', async () => {
+    await code.write('class A {\nonInit(a) {}\nonInit(b) {}\n}');
+    const note = page.getByRole('status').filter({ hasText: 'onInit' });
+    await note.getByRole('button').click();
+    expect(await page.locator('.cm-activeLine').textContent()).toBe('onInit(b) {}');
+    await page.keyboard.type('// ');
+    await note.waitFor({ state: 'detached' });
   });
 
   it('asks before a reset, which can be undone', async () => {

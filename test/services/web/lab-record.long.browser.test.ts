@@ -258,6 +258,7 @@ it('says what to do with a dropped file that it does not open', async () => {
   await drag(temporaryFolder());
   await expectAdvice('It is a folder');
   await drag(resolve('test/programs/solutions/ring.mjs'));
+  await press(page, 'Replace');
   await codeViewOf(page).editor.getByText('The ring election with a list').waitFor();
   expect(await page.getByRole('dialog').count()).toBe(0);
   await dropFile(page, { name: 'broken.jsonl', bytes: [120] });

@@ -20,10 +20,12 @@ import { keyNames } from '../../text/platform.ts';
 import { createChoice } from './assignment-choice.ts';
 import { AssignmentSelect, OpenButtons, Sharing } from './assignment-controls.tsx';
 import { CodeReport } from './code-report.tsx';
+import { DroppedProgram } from './dropped-program.tsx';
 import styles from './editor.css?inline';
 import { errorLineOf } from './error-line.ts';
 import { Markdown } from './markdown.tsx';
 import { OtherTexts } from './other-texts.tsx';
+import { RepeatedMethodNote } from './repeated-method-note.tsx';
 import { Result } from './result.tsx';
 import { type EditorControls, TextEditor } from './text-editor.tsx';
 
@@ -85,6 +87,7 @@ export function CodeView() {
         </div>
       </div>
       {opened.studentsCopy !== undefined && <Sharing key={shown.serial} shown={shown} />}
+      <DroppedProgram opened={opened} />
       <Workspace
         key={`${shown.serial}.${language.value}.${storage.removals.value}`}
         opened={opened}
@@ -142,6 +145,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
     seen.current = changed;
     hasGone.value = false;
   };
+  const goToLine = (line: number): void => editor.current?.goToLine(line);
   const reset = (): void => {
     if (
       confirm(
@@ -234,6 +238,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
           onChange={(changed) => changed !== text.peek() && save(changed)}
           onCheck={startCheck}
         />
+        <RepeatedMethodNote text={text.value} language={language} goToLine={goToLine} />
         <pre class="printed-code" data-name={main.name} data-text={text.value} />
         {isSaved ? (
           <p class="code-note">
@@ -274,7 +279,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
             argument={argumentOf(opened)}
             task={taskText}
             check={check}
-            goToLine={(line) => editor.current?.goToLine(line)}
+            goToLine={goToLine}
           />
         </section>
       </section>

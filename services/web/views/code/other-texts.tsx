@@ -54,7 +54,9 @@ export function OtherTexts({ programKey, fileName, text, onShow }: Props) {
           submit={() => swap(shown)}
           onClose={() => (shownKey.value = undefined)}
         >
-          <pre tabIndex={0}>{shown.text}</pre>
+          <pre tabIndex={0} class="program-preview">
+            {shown.text}
+          </pre>
           <p>Only the version in the editor is checked and graded. A swap keeps both.</p>
         </FormDialog>
       )}

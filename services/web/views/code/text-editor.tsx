@@ -59,7 +59,8 @@ export function TextEditor({ language, initialText, label, controls, onChange, o
       theme,
       syntaxHighlighting(highlighting),
       markedLine,
-      EditorView.domEventHandlers({ drop: (event) => !isTextDrop(event) }),
+      // CodeMirror would insert a dropped file at the pointer.
+      EditorView.domEventHandlers({ drop: hasFiles }),
       EditorView.contentAttributes.of({
         'aria-label': `${label}. Press Escape and then Tab to leave the editor.`,
         tabindex: '0',
@@ -72,16 +73,11 @@ export function TextEditor({ language, initialText, label, controls, onChange, o
   }, []);
   // Otherwise the page's own listeners would treat the keys as shortcuts.
   const keepInside = (event: Event): void => event.stopPropagation();
-  const keepInserted = (event: DragEvent): void => {
-    if (event.defaultPrevented && isTextDrop(event)) keepInside(event);
-  };
-  // biome-ignore lint/a11y/noStaticElementInteractions: the listeners only stop events from the editor inside.
-  return <div class="text-editor" ref={host} onKeyDown={keepInside} onDrop={keepInserted} />;
+  // biome-ignore lint/a11y/noStaticElementInteractions: the listener only stops events from the editor inside.
+  return <div class="text-editor" ref={host} onKeyDown={keepInside} />;
 }
 
-/** The editor inserts a dropped program or text. It leaves any other file to the page. */
-const isTextDrop = ({ dataTransfer }: DragEvent): boolean =>
-  [...(dataTransfer?.files ?? [])].every(({ name }) => /\.(?:py|m?js|txt)$/i.test(name));
+const hasFiles = ({ dataTransfer }: DragEvent): boolean => dataTransfer !== null && dataTransfer.files.length > 0;
 
 /**
  * Leaves the Tab key to the browser for two seconds. CodeMirror does this by itself after Escape, but not if Escape
