@@ -35,6 +35,29 @@ it('remarks on an old time in the output of a program that passes', async () => 
   expect(await code.check()).toMatch(/Your program passed.*printed its old time.*const newClock/s);
 });
 
+it('shows each number of a scrolled diagram in full or not at all', async () => {
+  const { cut, neverShown } = await page.locator('.run-diagram [role=img]').evaluate(async (scroller) => {
+    const [names, plot] = scroller.children;
+    const numbers = [...plot.querySelectorAll('text')].filter(
+      (label) => /\d/.test(label.textContent) && Number(label.getAttribute('x')) < 900,
+    );
+    const edges = [names, scroller].map((element) => element.getBoundingClientRect().right);
+    const crosses = ({ left, right }) => edges.some((x) => left < x - 1 && x + 1 < right);
+    const visible = new Set();
+    const cut = [];
+    for (let left = 0; left < 900; left += 23) {
+      scroller.scrollTo({ left });
+      await new Promise(requestAnimationFrame);
+      const shown = numbers.filter((label) => getComputedStyle(label).visibility === 'visible');
+      cut.push(...shown.filter((label) => crosses(label.getBoundingClientRect())).map((label) => label.textContent));
+      for (const label of shown) visible.add(label);
+    }
+    return { cut, neverShown: numbers.map((label) => !visible.has(label)) };
+  });
+  expect(cut).toEqual([]);
+  expect(new Set(neverShown)).toEqual(new Set([false]));
+});
+
 it.each([
   [1366, 768, false],
   [911, 400, true],

@@ -89,6 +89,8 @@ export function paintLogical(
     ctx.beginPath();
     ctx.arc(x, row.y, 2.5, 0, 2 * Math.PI);
     ctx.fill();
+    // A timestamp that the edge cuts would read as another number.
+    if (Math.min(x, width - x) < ctx.measureText(`${time}`).width / 2) continue;
     ctx.lineWidth = 3;
     ctx.strokeStyle = colour('ground');
     const y = row.y - 5;

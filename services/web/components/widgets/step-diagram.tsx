@@ -9,6 +9,7 @@ import { layOutInOrder } from '../../../../shared/diagrams/in-order.ts';
 import { textWidth } from '../../../../shared/diagrams/labels.ts';
 import type { StepDiagram as Diagram, Lane, Layout } from '../../../../shared/diagrams/types.ts';
 import { type GroupPicture, minGroupsWidth } from '../../../../shared/monitor/steps/pictures.ts';
+import { hideCutNumbers } from './cut-numbers.ts';
 import { type Size, useSize } from './use-size.ts';
 import './step-diagram.css';
 
@@ -45,6 +46,7 @@ function findEnd(
 export function StepDrawing({ lanes, layOut, label, fontSize, showsEnd = true, firstTime }: DrawingProps) {
   const [box, { width, height }] = useSize<HTMLDivElement>();
   const scroller = useRef<HTMLDivElement>(null);
+  const names = useRef<SVGSVGElement>(null);
   const namesWidth = namesWidthOf(lanes, fontSize);
   const { layout, drawing } = useMemo(() => {
     const laidOut = layOut(Math.max(0, width - namesWidth));
@@ -57,12 +59,17 @@ export function StepDrawing({ lanes, layOut, label, fontSize, showsEnd = true, f
   const plotWidth = width - namesWidth;
   const firstX = firstTime === undefined ? 0 : (layout.times?.[firstTime]?.x ?? 0);
   const left = showsEnd ? findEnd(layout, plotWidth, fontSize) : Math.min(firstX - 60, layout.width - plotWidth);
-  useLayoutEffect(() => scroller.current?.scrollTo({ left }), [layout]);
+  const handleScroll = (): void => hideCutNumbers(scroller.current as HTMLElement, names.current as Element);
+  useLayoutEffect(() => {
+    scroller.current?.scrollTo({ left });
+    handleScroll();
+  }, [layout]);
   // The markup escapes every text.
   return (
     <div class="step-diagram" ref={box}>
-      <div ref={scroller} role="img" aria-label={label} tabIndex={scrolls ? 0 : undefined}>
+      <div ref={scroller} role="img" aria-label={label} tabIndex={scrolls ? 0 : undefined} onScroll={handleScroll}>
         <svg
+          ref={names}
           class="names"
           width={namesWidth}
           height={drawing.height}

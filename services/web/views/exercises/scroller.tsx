@@ -3,6 +3,7 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
+import { hideCutNumbers } from '../../components/widgets/cut-numbers.ts';
 import { useSize } from '../../components/widgets/use-size.ts';
 
 export function Scroller({ children }: { readonly children: ComponentChildren }) {
@@ -11,6 +12,7 @@ export function Scroller({ children }: { readonly children: ComponentChildren })
   const measure = (): void => {
     const { scrollLeft = 0, clientWidth = 0, scrollWidth = 0 } = area.current ?? {};
     hasMore.value = scrollLeft + clientWidth < scrollWidth - 1;
+    if (area.current !== null) hideCutNumbers(area.current);
   };
   useLayoutEffect(measure, [children, width]);
   return (
