@@ -51,6 +51,8 @@ it('has the evidence of a verdict minutes later, with a link to its episode', as
   expect(await page.locator('.verdicts-view').textContent()).not.toContain('An event at');
   await violation.getByRole('button', { name: 'tapmi became the leader' }).click();
   await page.locator('.journal [aria-expanded=true]').waitFor();
+  await page.goBack();
+  await violation.getByRole('button', { name: 'tapmi became the leader' }).waitFor();
 });
 
 it('saves the open episode or all events, and says which', async () => {

@@ -174,10 +174,18 @@ describe('the site', () => {
       await page.emulateMedia({ colorScheme });
       expect(await seriousViolationsOn(page)).toEqual([]);
     }
-    await page
+    const evidence = page
+      .getByRole('region', { name: 'Violated at the last check' })
       .getByRole('button', { name: /tapmi became the leader/ })
-      .first()
-      .click();
+      .first();
+    for (const goBack of [() => page.goBack(), () => showView(page, 'Verdicts')]) {
+      await evidence.click();
+      await page.locator('.inspector h2', { hasText: 'tapmi' }).waitFor();
+      await goBack();
+      await evidence.waitFor();
+      await page.waitForURL(/at=10000000/);
+    }
+    await evidence.click();
     await page.locator('.inspector h2', { hasText: 'tapmi' }).waitFor();
     // The view goes on by itself while the playback controls are hidden.
     await page.goto(`${site.url}#run=${run}&view=verdicts&at=10000000`);
@@ -188,7 +196,12 @@ describe('the site', () => {
       .locator('> details', { hasText: 'More than one leader' })
       .getByText(/^The network was partitioned/)
       .click();
-    await earlier.getByText('More than one leader', { exact: true }).waitFor();
+    await earlier.getByText('More than one leader', { exact: true }).click();
+    const earlierEvidence = earlier.getByRole('button', { name: /tapmi became the leader/ }).first();
+    await earlierEvidence.click();
+    await page.locator('.inspector h2', { hasText: 'tapmi' }).waitFor();
+    await page.goBack();
+    await earlierEvidence.waitFor();
     await page.getByText('The partition ended').waitFor();
     await page.getByRole('heading', { name: /^Earlier, .* All \d+ invariants hold now\.$/ }).waitFor();
     await page.close();

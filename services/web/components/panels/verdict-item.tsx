@@ -1,5 +1,6 @@
 /** One invariant in the Verdicts view. Its statement, its assumption and its evidence open on a click. */
 import type { ComponentChildren } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
 import type { Problem } from '../../../../shared/checkers/standing.ts';
 import {
   causesOf,
@@ -12,13 +13,14 @@ import { type Assumption, assumptions } from '../../../../shared/core/assumption
 import { titleOf } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { isSkipped } from '../../../../shared/monitor/sentences/caveats.ts';
 import { toLogSentence, toWebSentence } from '../../../../shared/monitor/sentences/events.ts';
-import { canShowInstant, showInstant } from '../../data/control/past-links.ts';
+import { canShowInstant } from '../../data/control/past-links.ts';
 import { nameOf, store, timeOfDay } from '../../data/state/model.ts';
 import { invariantDescriptions } from '../../text/invariants.ts';
 import { violationTitleOf } from '../../text/violation-titles.ts';
 import { formatAge } from '../pictures/picture.tsx';
 import { StatusIcon } from '../widgets/icons.tsx';
 import { verdictStyles } from '../widgets/verdict-styles.ts';
+import { followLink, reopenEvidence } from './verdict-links.ts';
 
 export const ageOf = (atUs: number): string => formatAge(store.shownUs() - atUs);
 
@@ -118,14 +120,16 @@ interface ItemProps {
 function Item({ verdict: { rule, evidence = [] }, judgement, className, summary, children }: ItemProps) {
   const source = invariantDescriptions[rule]?.source;
   const assumed = new Set(causesOf(judgement).map(({ assumption }) => assumptionTexts[assumption]));
+  const details = useRef<HTMLDetailsElement>(null);
+  useEffect(() => reopenEvidence(rule, details.current as HTMLDetailsElement), []);
   return (
-    <details class={className}>
+    <details ref={details} class={className}>
       <summary>{summary}</summary>
       <div>
         {children}
         {assumed.size > 0 && <p>The check assumes that {[...assumed].join(', and that ')}.</p>}
         {evidence.map((item) => (
-          <EvidenceLine key={`${item.node} ${item.incarnation} ${item.seq} ${item.kind}`} {...item} />
+          <EvidenceLine key={`${item.node} ${item.incarnation} ${item.seq} ${item.kind}`} rule={rule} evidence={item} />
         ))}
         {source !== undefined && <p class="soft">Source: {source}</p>}
       </div>
@@ -144,7 +148,7 @@ function describeEvidence({ node, kind, trueUs }: Evidence): string {
   );
 }
 
-function EvidenceLine(evidence: Evidence) {
+function EvidenceLine({ rule, evidence }: { readonly rule: string; readonly evidence: Evidence }) {
   const { trueUs, node } = evidence;
   const line = (
     <>
@@ -154,7 +158,7 @@ function EvidenceLine(evidence: Evidence) {
   if (!canShowInstant(trueUs)) return <p>{line}</p>;
   return (
     <p>
-      <button type="button" class="link" title="Show this moment" onClick={() => showInstant(trueUs, node)}>
+      <button type="button" class="link" title="Show this moment" onClick={() => followLink(trueUs, { rule, node })}>
         {line}
       </button>
     </p>

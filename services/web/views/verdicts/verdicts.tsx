@@ -1,5 +1,6 @@
 /** The Verdicts view: what is violated, what was violated earlier and what holds, beside the faults that led to it. */
 
+import { useLayoutEffect } from 'preact/hooks';
 import { type Problem, splitByStanding } from '../../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
@@ -8,10 +9,11 @@ import { skippedVerdictsOf, summarisedProblemsOf } from '../../../../shared/moni
 import type { Tone } from '../../../../shared/monitor/sentences/events.ts';
 import { currentStatusSentence } from '../../components/panels/status-panel.tsx';
 import { ageOf, Invariant, Violation } from '../../components/panels/verdict-item.tsx';
+import { enterVerdicts, followLink } from '../../components/panels/verdict-links.ts';
 import { useCoarseInstant } from '../../components/pictures/picture.tsx';
 import { StatusIcon, statusIcons } from '../../components/widgets/icons.tsx';
 import { verdictLineOf } from '../../data/analysis/summary-lines.ts';
-import { canShowInstant, showInstant } from '../../data/control/past-links.ts';
+import { canShowInstant } from '../../data/control/past-links.ts';
 import { effectInstantOf } from '../../data/history/effect-instant.ts';
 import { nameOf, store } from '../../data/state/model.ts';
 import { violationTitleOf } from '../../text/violation-titles.ts';
@@ -22,6 +24,7 @@ import './verdicts.css';
 export function Verdicts() {
   // This hook also keeps the displayed state up to date, which no playback control does in this view.
   const atUs = useCoarseInstant();
+  useLayoutEffect(enterVerdicts, []);
   const incidents = incidentsAt(store, atUs, nameOf);
   const state = store.shown.value;
   if (state === undefined) return null;
@@ -151,7 +154,7 @@ function Incidents({ incidents }: { readonly incidents: readonly Incident[] }) {
                 type="button"
                 class="link"
                 title="Show this moment"
-                onClick={() => showInstant(effectInstantOf(store, events))}
+                onClick={() => followLink(effectInstantOf(store, events))}
               >
                 {ageOf(atUs)}
               </button>
