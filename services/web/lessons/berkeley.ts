@@ -222,15 +222,17 @@ export const frozenClockLesson: Lesson = {
         const { lowest } = context;
         const excluded = findEvent(context, 'berkeley.excluded', undefined, (e) => e.of === lowest.id);
         const round = roundsOf(context).find((one) => offsetIn(one, lowest) < -maxSpreadUs);
-        if (excluded === undefined || round === undefined) return undefined;
+        const excluding = excluded && roundsOf(context).find(({ event }) => event.trueUs >= excluded.trueUs);
+        if (round === undefined || excluding === undefined) return undefined;
         const steps = [
           { ...outlierStep(context, round), answer: hasMoved(round) ? 'they slow down' : 'they keep their pace' },
           {
             rule: 'The master remembers a faulty clock and excludes it from later rounds too.',
-            text: `A frozen clock loses one second every second. The master excludes ${lowest.name} at an offset of ${formatOffset(excluded.offset)}, but still sends it adjustments.`,
+            text: `A frozen clock loses one second every second. In a later round, the master excludes ${lowest.name} at an offset of ${formatOffset(offsetIn(excluding, lowest))}, but still sends it adjustments.`,
+            ...meanOf(context, excluding),
           },
         ];
-        return { atUs: excluded.trueUs, steps };
+        return { atUs: excluding.event.trueUs, steps };
       },
     },
     {

@@ -72,7 +72,9 @@ function explainElection(context: Context): ExplainedElection | undefined {
     elections.some(
       (asking) => asking.to === id && elections.every(({ from, sentUs }) => from !== id || sentUs >= arrivalOf(asking)),
     );
-  const earlyNote = followers.some(wasAsked) ? '' : ' They had noticed the crash too and started earlier.';
+  const earlyNote = followers.some(wasAsked)
+    ? ''
+    : ' Each has noticed the crash too, and starts before any ELECTION reaches it.';
   const waitedUs = win.trueUs - (episode.starts.find((start) => start.node === winner.id)?.atUs ?? win.trueUs);
   const without = (all: readonly Message[], some: readonly Message[]) =>
     arrowsOf(

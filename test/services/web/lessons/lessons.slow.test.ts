@@ -121,6 +121,23 @@ describe('the steps show what the nodes really sent and computed', () => {
     for (const number of [2, 3, 4]) expect(chapter).toContain(`${number}. ${bully[number - 1]}`);
   });
 
+  it('frozen: the picture of the exclusion has the offset that its text names', () => {
+    const { steps, history } = run('frozen');
+    const { text, picture } = steps.find(({ rule }) => rule?.includes('excludes'));
+    const { us, text: label } = picture.rows.find((row) => row.label === 'kmc');
+    expect(us / 1_000).toBeCloseTo(history.find(({ kind }) => kind === 'berkeley.excluded').offset / 1_000, 0);
+    expect(text).toContain(label.split(',')[0]);
+  });
+
+  it('leader: each node starts before an ELECTION reaches it, as the text says', () => {
+    const { arrows } = run('leader').steps.find(({ text }) => text.includes('before any ELECTION')).picture;
+    for (const id of [2, 3, 4]) {
+      const startUs = Math.min(...arrows.filter(({ from, to }) => from === id && to > id).map(({ sentUs }) => sentUs));
+      const arrivals = arrows.filter(({ from, to }) => to === id && from < id).map(({ endUs }) => endUs);
+      expect(arrivals.map((atUs) => atUs > startUs)).toEqual(Array(id - 1).fill(true));
+    }
+  });
+
   it('pause: why two terms have one number, and which is newer', () => {
     const { steps, working } = run('pause');
     expect(steps.at(-1).text).toContain('has not seen the other term 2');
