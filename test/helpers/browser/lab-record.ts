@@ -128,7 +128,7 @@ export async function handInLabRecord(url) {
     const { file, text } = programs[words[1]];
     const own = JSON.parse((await lockstep(...words, '--', starterOf(file), join(folder, file))).out);
     expect(own.printed, task).not.toEqual([]);
-    const [, output] = /\nOutput of \S+\n(.*?)\n(?:Only the|The election that)/s.exec(tasks[task]);
+    const [, output] = /\nOutput of \S+\n(.*?)\n(?:Only the|Steps of the program)/s.exec(tasks[task]);
     const linePattern = ['cristian', 'berkeley'].includes(words[1]) ? /^after \d+\.\d{3} s +(.*)/ : /(.*)/;
     const printed = output.split('\n').map((line) => linePattern.exec(line)?.[1]);
     expect(printed, task).toEqual(own.printed);

@@ -56,15 +56,17 @@ function writeRun({ account, clocks }: OwnRun, isBrief: boolean): readonly strin
   const { output, steps, extent, diagram, summary, result } = account;
   const figure =
     diagram === undefined || isBrief ? [] : [keepTogether('<h2>Space-time diagram</h2>', writeFigure(diagram))];
+  // An election is judged by its messages, which a program's output need not show.
+  const hasSteps = !isBrief || clocks === undefined || output.length === 0;
   return [
     block(
       output,
       `The program printed nothing${'error' in result ? ' before the step that failed' : ''}.`,
       outputClass(output),
     ),
-    ...(isBrief && output.length > 0
-      ? []
-      : ['<h2>Steps of the program</h2>', block(steps, 'The program sent no message and made no decision.')]),
+    ...(hasSteps
+      ? ['<h2>Steps of the program</h2>', block(steps, 'The program sent no message and made no decision.')]
+      : []),
     ...note(extent),
     ...figure,
     keepTogether('<h2>Result</h2>', tag('pre', summary.join('\n'), clocks && 'scrolls')),
@@ -91,7 +93,7 @@ const otherDelays =
 
 /**
  * `isBrief` is for a record with many tasks. The program and its check then stand at the end of the record, and the run
- * has no diagram, and no steps unless the program printed nothing.
+ * has no diagram. A clock program then has its steps only if it printed nothing.
  */
 export function toProgramEntry(
   title: string,

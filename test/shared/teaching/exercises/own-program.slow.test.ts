@@ -143,6 +143,12 @@ it('does not sum up a run on another ring as expected', () => {
   expect(toEntry('ring', run).outcome).toBe('The program does not follow the ring of this question.');
 });
 
+it.each(['bully', 'ring'])('has the steps of %s in the lab record, although the program prints', (exercise) => {
+  const run = runOn(exercise, three);
+  expect(run.account.printed).not.toEqual([]);
+  expect(toEntry(exercise, run).sections.join()).toMatch(/Steps of the program.* 1 +elect +to 2\b.*follows 2/s);
+});
+
 it('judges the election after a recovery too', () => {
   const text = programWith('onInit() { if (this.id < 3) this.follow(2); } onElect() { this.follow(2); }');
   const { isCorrect, summary } = play('bully', { ...three, recover: '3' }, text);
