@@ -29,9 +29,6 @@ export function isProgram(drafts: Drafts, key: string, text: string): boolean {
   return bare !== '' && !skeletons.has(bare) && bare !== withoutSpace(drafts.skeletonOf(key) ?? '');
 }
 
-/** The editor has only one line ending. */
-export const forEditor = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
-
 /** The text that is replaced becomes an other text. */
 export function replaceText(drafts: Drafts, key: string, text: string): void {
   const old = drafts.read(key);

@@ -18,6 +18,9 @@ export interface WorkFolder {
   listProblems(): readonly FileProblem[];
 }
 
+/** The editor has only one line ending. */
+export const forEditor = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
+
 /** macOS adds a file `._NAME` for each file. */
 export const isFromMacos = (path: string): boolean => /(?:^|\/)(?:__MACOSX\/|\._)/.test(path);
 

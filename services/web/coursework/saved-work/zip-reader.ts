@@ -10,10 +10,9 @@ import { languages, type SourceFile } from '../program-runner/messages.ts';
 import { assignmentFolder } from '../programs/archive.ts';
 import { type AssignmentLink, toEntries } from '../programs/entries.ts';
 import { packagedNames, starterProgram } from '../programs/starter-files.ts';
-import { forEditor } from './programs.ts';
 import { areNumbers, pickNumbers } from './remembered.ts';
 import { type Allowance, createAllowance, openZip, Refusal, type Unpacked, type ZipFiles } from './unzip.ts';
-import { isFromMacos, isWorthNaming, openWorkFolder, type WorkFolder } from './work-folder.ts';
+import { forEditor, isFromMacos, isWorthNaming, openWorkFolder, type WorkFolder } from './work-folder.ts';
 import type { FileProblem, SavedWork, WorkProgram } from './zip-writer.ts';
 
 export interface RefusedWork extends Pick<SavedWork, 'problems'> {

@@ -8,8 +8,8 @@ import type { Opened } from '../../coursework/assignment/opened.ts';
 import type { Language } from '../../coursework/program-runner/messages.ts';
 import { drafts, language as shownLanguage } from '../../coursework/programs/session.ts';
 import { starterProgram } from '../../coursework/programs/starter-files.ts';
-import { forEditor, isProgram, replaceText } from '../../coursework/saved-work/programs.ts';
-import { isWorthNaming } from '../../coursework/saved-work/work-folder.ts';
+import { isProgram, replaceText } from '../../coursework/saved-work/programs.ts';
+import { forEditor, isWorthNaming } from '../../coursework/saved-work/work-folder.ts';
 
 interface Offer {
   readonly name: string;
