@@ -47,7 +47,10 @@ export class Backlog {
     for (const node of nodes) this.bars.compareWith(node);
     const before = this.#cited;
     this.#cited = new Map();
-    for (const item of state.verdicts.flatMap(({ evidence = [] }) => evidence)) {
+    for (const item of state.verdicts.flatMap(({ evidence = [], earlier }) => [
+      ...evidence,
+      ...(earlier?.evidence ?? []),
+    ])) {
       const key = keyOf(item);
       this.#cited.set(key, before.has(key) ? before.get(key) : this.#find(item));
     }
