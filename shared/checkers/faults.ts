@@ -18,7 +18,7 @@ import type { Assumption } from '../core/assumptions.ts';
 import { messageNameOf } from '../core/message-names.ts';
 import type { NodeId } from '../core/protocol.ts';
 import { amount, clause, nodeName, type Text } from '../core/text/clause.ts';
-import { type Duration, later, longest, none, sum, type TrueTime } from '../core/time.ts';
+import { type Duration, later, longest, microseconds, none, sum, type TrueTime } from '../core/time.ts';
 import { type Delay, maxDelayOf, worstDelayOf } from '../runtime/faults/delay.ts';
 import { expandTimeline, type Interval, type PlannedEntry } from '../runtime/faults/intervals.ts';
 import { linkFaultOfRecord } from '../runtime/faults/link-event.ts';
@@ -100,6 +100,8 @@ export class Faults {
   #recorded: readonly Fault[] = [];
   /** The nodes that have started and have not yet reported the drift of their clock. */
   readonly #starting = new Set<NodeId>();
+  /** In ppm. A node's timers keep the drift with which its clock has started. */
+  readonly #timerDrifts = new Map<NodeId, number>();
   #hasElect = false;
   /** The conflicts, and the state for which they were found. */
   #conflicts:
@@ -172,8 +174,9 @@ export class Faults {
       this.#hasElect = true;
     },
     'clock.line': (event, node) => {
-      if (this.#starting.size === 0 || !this.#starting.delete(node) || Math.abs(event.driftPpm) <= toleratedTimerDrift)
-        return;
+      if (!this.#starting.delete(node)) return;
+      this.#timerDrifts.set(node, event.driftPpm);
+      if (Math.abs(event.driftPpm) <= toleratedTimerDrift) return;
       const description = clause`the timers of ${this.#cluster.name(node)} drift by ${event.driftPpm} ppm`;
       this.#recordOnNode(event, 'bounded-drift', description, { until: forever, endedBy: `timers of ${node}` });
     },
@@ -296,6 +299,11 @@ export class Faults {
       this.#find(period, [peer], [node], (one) => isRecent(one) && this.#silences(one, peer, node)) ??
       this.findSilenceCause(period, peer, node)
     );
+  }
+
+  /** The true time that a timer of `node` takes. Without a record of the node's start, its timers count as exact. */
+  timerLengthOf(node: NodeId, after: Duration): Duration {
+    return microseconds(after / (1 + (this.#timerDrifts.get(node) ?? 0) / 1e6));
   }
 
   /** Whether this is a pause that ended so long before `at` that the node has exchanged heartbeats since. */

@@ -92,7 +92,7 @@ export function checkExclusion(
     const wasInside = began !== undefined && earlier.entered.trueUs < began.trueUs;
     const general = { ...when, of, assumptions };
     if (!hasLeases(algorithm))
-      return wasInside && !hasWaited(began.trueUs, when.at) ? { ...when, assumptions: [] } : general;
+      return wasInside && !hasWaited(began.node, began.trueUs, when.at) ? { ...when, assumptions: [] } : general;
     // A new coordinator waits for the leases from before its term. Any other lease is no protection against two
     // coordinators, so it does not matter what else has happened to its holder.
     const expiry = brokenAssumptions.findExplanation(['unexpired-lease'], { ...when, of: [earlier.entered.node] });
@@ -137,10 +137,10 @@ export function checkExclusion(
 
   /**
    * Whether a new coordinator, or a restarted arbiter, has waited for its grace period before granting the lock. It
-   * must always wait: no broken assumption explains an early grant.
+   * must always wait, by its own timers: no broken assumption explains an early grant.
    */
-  const hasWaited = (since: TrueTime, at: TrueTime): boolean =>
-    elapsed(since, at) >= minus(config.grace, milliseconds(1));
+  const hasWaited = (node: NodeId, since: TrueTime, at: TrueTime): boolean =>
+    elapsed(since, at) >= minus(observer.faults.timerLengthOf(node, config.grace), milliseconds(1));
 
   /** The arbiters that are in the quorums of both nodes. */
   function sharedArbiters(both: readonly Section[]): readonly NodeId[] {
@@ -177,7 +177,7 @@ export function checkExclusion(
       at,
       since: at,
       of,
-      assumptions: restarts.every(({ until }) => hasWaited(until, at))
+      assumptions: restarts.every(({ of: arbiters, until }) => arbiters.every((id) => hasWaited(id, until, at)))
         ? ['no-long-pause', 'accurate-detector', 'no-loss']
         : [],
     };
