@@ -4,10 +4,11 @@
  */
 
 import { computed, effect, untracked } from '@preact/signals';
-import { assignment, lessonName, openView, store, view } from '../data/state/model.ts';
+import { hasOpenedUrl } from '../data/playback/run-progress.ts';
+import { assignment, exerciseText, lessonName, openView, store, view } from '../data/state/model.ts';
 import { onNavigation, savedLesson, saveLesson } from '../data/state/navigation.ts';
-import { isSimulated, lessonQuery } from '../data/state/simulated.ts';
-import { formatUrlState } from '../data/state/url-state.ts';
+import { isSimulated, returnsToLiveCluster } from '../data/state/simulated.ts';
+import { formatUrlState, lessonQuery } from '../data/state/url-state.ts';
 import { lessons } from './index.ts';
 import { assignRoles, type Explanation, explainPart, type Lesson } from './lesson.ts';
 import { isLessonListOpen, type LessonProgress, lessonProgress } from './progress.ts';
@@ -29,7 +30,12 @@ function poll(attempt: () => boolean): void {
 
 /** Loads the page again with the same view and lesson, because a page is either live or simulated. */
 function reopenWith(query: string): void {
-  const fragment = formatUrlState({ view: view.peek(), lesson: lessonName.peek(), assignment: assignment.peek() });
+  const fragment = formatUrlState({
+    view: view.peek(),
+    lesson: lessonName.peek(),
+    assignment: assignment.peek(),
+    exercise: exerciseText.peek(),
+  });
   location.replace(location.pathname + query + fragment);
 }
 
@@ -139,7 +145,7 @@ function showStep(wanted: LessonProgress): void {
  * be loaded again, and would lose what it knows of the run.
  */
 export const canStart = computed(() =>
-  isSimulated ? store.hello.value !== undefined : store.connection.value.is !== 'reconnecting',
+  isSimulated ? hasOpenedUrl.value && store.hello.value !== undefined : store.connection.value.is !== 'reconnecting',
 );
 
 /** Starts or stops the lesson that the URL names. */
@@ -153,7 +159,7 @@ effect(() => {
     // The browser's history gets the new entry only after this effect.
     queueMicrotask(() => {
       if (lesson !== undefined) void startLesson(lesson);
-      else if (lessonName.peek() === undefined && location.search === lessonQuery) reopenWith('');
+      else if (lessonName.peek() === undefined && returnsToLiveCluster) reopenWith('');
     });
   });
 });

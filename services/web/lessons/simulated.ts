@@ -8,7 +8,7 @@ import { recording } from '../data/playback/run-progress.ts';
 import { labErrors } from '../data/simulation/errors.ts';
 import type { Experiment } from '../data/simulation/experiment/experiment.ts';
 import { withParsedFile } from '../data/simulation/scenario-file.ts';
-import { addEdit, experiment, openRun, runResult } from '../data/simulation/source.ts';
+import { addEdit, experiment, openLessonRun, runResult, usersExperiment } from '../data/simulation/source.ts';
 import { lessonName, store } from '../data/state/model.ts';
 import { commandDelayUs } from './clusters.ts';
 import type { Lesson } from './lesson.ts';
@@ -25,19 +25,15 @@ export interface LessonCluster {
 export async function prepareSimulation(lesson: Lesson): Promise<() => LessonCluster> {
   const read = await withParsedFile({ ok: true, shared: lesson.experiment });
   if (!read.ok) {
-    labErrors.value = [read.error];
     lessonName.value = undefined;
+    labErrors.value = [read.error];
   }
   return () => simulate(lesson, read.ok ? read.shared : lesson.experiment);
 }
 
-/** The run that was open before the lessons. It returns when the user leaves them. */
-let usersRun: Experiment | undefined;
-
 function simulate({ keeps, startUs }: Lesson, wanted: Experiment): LessonCluster {
-  usersRun ??= experiment.peek();
-  const chosen = keeps !== undefined && usersRun.instead?.[keeps];
-  openRun({ ...wanted, instead: { ...wanted.instead, ...(chosen && { [keeps]: chosen }) } });
+  const chosen = keeps !== undefined && usersExperiment().instead?.[keeps];
+  openLessonRun({ ...wanted, instead: { ...wanted.instead, ...(chosen && { [keeps]: chosen }) } });
   store.playback.seek(startUs);
   const isOpen = (): boolean => experiment.value.scenario === wanted.scenario && recording.value === undefined;
   // The steps do not apply to another run, so opening one ends the lesson.
@@ -51,11 +47,6 @@ function simulate({ keeps, startUs }: Lesson, wanted: Experiment): LessonCluster
       for (const { verb, args } of commands) addEdit([verb, ...args].join(' '), atUs);
       return atUs;
     },
-    close() {
-      stopWatching();
-      if (lessonName.peek() !== undefined) return;
-      if (isOpen() && usersRun !== undefined) openRun(usersRun);
-      usersRun = undefined;
-    },
+    close: stopWatching,
   };
 }

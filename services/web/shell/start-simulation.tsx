@@ -6,7 +6,7 @@ import { setOperating } from '../data/control/operator.ts';
 import { homeExperiment, isHomeRun } from '../data/simulation/experiment/home.ts';
 import { experiment, loadHistoryReader, openFile, syncRunWithUrl } from '../data/simulation/source.ts';
 import { syncWithUrl, view } from '../data/state/model.ts';
-import { hasServedHistory } from '../data/state/simulated.ts';
+import { hasServedHistory, returnsToLiveCluster } from '../data/state/simulated.ts';
 import { parseUrlState } from '../data/state/url-state.ts';
 import { OtherRun } from '../views/scenarios/other-run.tsx';
 import { App } from './app.tsx';
@@ -20,17 +20,15 @@ function prefetchViews(): void {
   if (location.search !== '?beside') void loadHistoryReader();
 }
 
+const openServedHistory = async (): Promise<void> =>
+  (await import('../data/simulation/served-history.ts')).openServedHistory(new URLSearchParams(location.search));
+
 export function start(app: HTMLElement): void {
   setTimeout(prefetchViews, prefetchDelayMs);
   // If the URL's fragment has a run, the user chose that run after opening the history that `lockstep replay --web`
   // serves. So that run is shown.
   const opensHistory = hasServedHistory && parseUrlState(location.hash).run === undefined;
-  void syncRunWithUrl(homeExperiment).then(async () => {
-    if (opensHistory)
-      await (await import('../data/simulation/served-history.ts')).openServedHistory(
-        new URLSearchParams(location.search),
-      );
-  });
+  void syncRunWithUrl(homeExperiment, opensHistory ? openServedHistory : undefined);
   if (location.search === '?beside') {
     // The iframe has no tabs. It uses the Scenarios view's message filter.
     view.value = 'lab';
@@ -40,7 +38,8 @@ export function start(app: HTMLElement): void {
 
 /** Shows the full application with the Operate switch on, and opens any file that is dropped on the page. */
 function showApp(app: HTMLElement): void {
-  handleDrops(openFile);
+  // The return to a live cluster loads the page again, which would close the file.
+  handleDrops(returnsToLiveCluster ? undefined : openFile);
   setOperating(true);
   const hasNoFragment = location.hash === '';
   // The home page names no run, so that a reload begins again with the clocks apart, and does not repeat the visitor's

@@ -51,6 +51,7 @@ it('leaves an operator’s cluster alone and returns to it, and shows the answer
   await leavePage();
   await page.goto(lab.url);
   await page.locator('.line.live').waitFor();
+  await button('Elections').click();
   await page.keyboard.press('q');
   await page.getByRole('link', { name: 'Split brain' }).waitFor();
   expect(await seriousViolationsOn(page)).toEqual([]);
@@ -77,6 +78,7 @@ it('leaves an operator’s cluster alone and returns to it, and shows the answer
   await said('How many leaders');
   await page.keyboard.press('Escape');
   await page.locator('.line.live', { hasText: 'live' }).waitFor();
+  expect(await button('Elections').getAttribute('aria-current')).toBe('page');
   // The page still has its token.
   await button('Clocks').click();
   await page.getByRole('switch', { name: 'Operate' }).waitFor();

@@ -31,6 +31,21 @@ async function serve(...options) {
   ]);
 }
 
+it('shows the history again after a lesson in which the page was reloaded', async () => {
+  const { page } = await openPage(browser, { viewport: { width: 1366, height: 768 } });
+  onTestFinished(() => page.close());
+  page.setDefaultTimeout(longTimeout.timeout);
+  await page.goto(await serve());
+  await page.getByRole('heading', { name: 'history.jsonl' }).waitFor();
+  await page.evaluate(`location.hash = 'lesson=ring'`);
+  await page.getByText('Rule 1.').waitFor();
+  await page.reload();
+  await page.getByText('Rule 1.').waitFor();
+  await page.keyboard.press('Escape');
+  await page.getByRole('heading', { name: 'history.jsonl' }).waitFor();
+  expect(await page.getByRole('alert').count()).toBe(0);
+});
+
 /** As on a slow computer, the page has only the first part of the history when the user clicks. */
 function stopLoadingAfter(seconds) {
   globalThis.Worker = class extends Worker {

@@ -6,4 +6,6 @@ import type { RunProgress } from './playhead.ts';
 export const recording = signal<string | undefined>(undefined);
 /** Whether the first frames of the recording are still to come. Until then, the store has the previous run. */
 export const isOpeningRecording = signal(false);
+/** Whether the page has asked for the run or the history that its URL names. */
+export const hasOpenedUrl = signal(false);
 export const runProgress: RunProgress = { uptoUs: 0, isOver: false, seenUs: 0 };

@@ -6,7 +6,7 @@
  * runs again. So a command, even one that undoes a fault, changes nothing that has happened before it.
  */
 
-import { batch, computed, effect, signal } from '@preact/signals';
+import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { parseDuration } from '../../../../shared/core/time.ts';
 import { fileTooLarge, maxHistoryBytes } from '../../../../shared/formats/limits.ts';
 import { decodeText } from '../../../../shared/formats/text.ts';
@@ -15,10 +15,20 @@ import { meansHolder } from '../../../../shared/monitor/commands/holder.ts';
 import { noSuchFault } from '../../../../shared/monitor/commands/refusals.ts';
 import { type CommandRequest, type CommandResponse, simulatorApi } from '../connection/api.ts';
 import { dismissUndoNotices, showNotice } from '../control/notices.ts';
-import { isOpeningRecording, recording, runProgress } from '../playback/run-progress.ts';
+import { hasOpenedUrl, isOpeningRecording, recording, runProgress } from '../playback/run-progress.ts';
 import { requestRepaint } from '../state/animation.ts';
-import { compareText, lessonName, openVisit, runText, store, utcOffsetMinutes } from '../state/model.ts';
-import { currentVisit, onNavigation } from '../state/navigation.ts';
+import {
+  compareText,
+  currentUrlState,
+  lessonName,
+  openVisit,
+  runText,
+  stateBehindLesson,
+  store,
+  utcOffsetMinutes,
+  view,
+} from '../state/model.ts';
+import { currentVisit, onNavigation, runTextOf, savedRun, saveRun } from '../state/navigation.ts';
 import { parseUrlState } from '../state/url-state.ts';
 import { labErrors } from './errors.ts';
 import { type EditAnswer, type EditAnswers, refusal } from './experiment/answers.ts';
@@ -185,7 +195,12 @@ function seekToStart(): void {
   store.playback.play(0, 1, performance.now());
 }
 
+/** The user's run, while a lesson shows its own. */
+let runBehindLesson: { readonly experiment: Experiment; readonly restore: () => void } | undefined;
+
 function leaveRun(): void {
+  runBehindLesson = undefined;
+  stateBehindLesson.value = undefined;
   dismissUndoNotices();
   sentCommands.abandon([], 'another run was opened');
 }
@@ -199,11 +214,13 @@ export function openRun(shared: SharedRun): void {
 /** Opens a run and leaves the playhead where it is. */
 function loadRun(shared: SharedRun): void {
   const { recorded, ...next } = shared;
-  leaveRun();
-  sharedProvenance.value = recorded;
-  endComparison();
-  if (!isHomeRun(next)) isScenarioListOpen.value = false;
-  runExperiment(next);
+  batch(() => {
+    leaveRun();
+    sharedProvenance.value = recorded;
+    endComparison();
+    if (!isHomeRun(next)) isScenarioListOpen.value = false;
+    runExperiment(next);
+  });
 }
 
 /** For each visit that was left, the function that shows its run again. A URL may lack the run, or its last changes. */
@@ -215,14 +232,16 @@ function hasOwnChanges(): boolean {
   return recording.peek() === undefined && (edits.length > 0 || hasSettings);
 }
 
-/** Returns a function that shows the run as it is now, with its playhead and its comparison. */
+/** Returns a function that shows the run as it is now, with its playhead, its comparison and its errors. */
 function captureRun(): () => void {
+  if (runBehindLesson !== undefined) return runBehindLesson.restore;
   const { playback } = store;
   const atUs = playback.at(performance.now());
   const isPaused = playback.motion.peek() === 'still';
   const { seenUs } = runProgress;
   const repeat = repeatRequested;
   const compare = compareText.peek();
+  const errors = labErrors.peek();
   const isListOpen = isScenarioListOpen.peek() && !hasOwnChanges();
   return () =>
     batch(() => {
@@ -232,6 +251,7 @@ function captureRun(): () => void {
       else playback.play(atUs, playback.speed.peek(), performance.now());
       repeat?.();
       compareText.value = compare;
+      labErrors.value = errors;
       isScenarioListOpen.value = isListOpen;
     });
 }
@@ -253,6 +273,24 @@ function replaceRun(open: () => void): void {
 
 /** Opens a run that the user has chosen, in a way that can be undone. */
 export const chooseRun = (shared: SharedRun): void => replaceRun(() => openRun(shared));
+
+/** The user's experiment, also while a lesson shows its own. */
+export const usersExperiment = (): Experiment => runBehindLesson?.experiment ?? experiment.peek();
+
+/** Opens a lesson's run. The user's run or recording returns when no lesson is open. */
+export function openLessonRun(lessonRun: Experiment): void {
+  const behind = { experiment: usersExperiment(), restore: captureRun() };
+  const { atUs, speed, compare } = stateBehindLesson.peek() ?? currentUrlState();
+  batch(() => {
+    openRun(lessonRun);
+    runBehindLesson = behind;
+    stateBehindLesson.value = { atUs, speed, compare };
+  });
+}
+
+effect(() => {
+  if (lessonName.value === undefined) untracked(() => runBehindLesson?.restore());
+});
 
 /** Shows a second run next to the current one. */
 export function compareWith(name: string): void {
@@ -437,8 +475,20 @@ simulatorApi.identify = () => {
 simulatorApi.command = sendCommand;
 simulatorApi.addEdit = addEdit;
 
-/** Opens the run in the URL, now and whenever the URL changes, and writes later edits back to the URL. */
-export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
+/** `name` is the recording that an entry of the browser's history showed. */
+function reportLostRecording(name: string | undefined): void {
+  if (name === undefined || name === recording.peek()) return;
+  labErrors.value = [
+    ...labErrors.peek(),
+    `The recording ${name} was closed when the page was reloaded. To see it, open it again.`,
+  ];
+}
+
+/**
+ * Opens the run in the URL, now and whenever the URL changes, and writes later edits back to the URL. `openHistory`
+ * opens the history that the URL names.
+ */
+export async function syncRunWithUrl(fallback: SharedRun, openHistory?: () => Promise<void>): Promise<void> {
   /**
    * The number of the run that is shown because the URL could not be read. That URL stays in the address bar, so that
    * it can be opened elsewhere.
@@ -450,7 +500,8 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
     unreadableRun = run;
   };
   const openFragment = async (openAtStart: (shared: SharedRun) => void, fragment: string): Promise<void> => {
-    const { run: text, compare, atUs, lesson, view } = parseUrlState(fragment);
+    const { compare, atUs, lesson, view: urlView } = parseUrlState(fragment);
+    const text = runTextOf(fragment);
     // A lesson opens its own run.
     if (run > 0 && (lesson !== undefined || (text !== undefined && text === runText.peek()))) return;
     // Set this first. The URL may be rewritten while the run is still being computed, and the new URL must still
@@ -459,7 +510,7 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
     const read = text === undefined ? undefined : await withParsedFile(await decodeSharedRun(text));
     batch(() => {
       (atUs === undefined ? openAtStart : loadRun)(read?.ok ? read.shared : fallback);
-      isScenarioListOpen.value = view !== 'lab' && (text === undefined || isHomeRun(experiment.peek()));
+      isScenarioListOpen.value = urlView !== 'lab' && (text === undefined || isHomeRun(experiment.peek()));
       if (read?.ok && compare !== undefined) compareWith(compare);
       if (read?.ok !== false) return;
       labErrors.value = [read.error, 'The page shows its default run instead, not the run that was shared.'];
@@ -468,15 +519,26 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
   };
   onNavigation((fragment, leftVisit) => {
     if (leftVisit === undefined) return;
-    const isUsersRun = lessonName.peek() === undefined && run > 0 && run !== unreadableRun;
-    if (isUsersRun) leftRuns.set(leftVisit, captureRun());
+    if (run > 0 && run !== unreadableRun) leftRuns.set(leftVisit, captureRun());
     const restore = leftRuns.get(currentVisit());
     leftRuns.delete(currentVisit());
-    if (restore === undefined) void openFragment(openRun, fragment);
+    const { recording: name } = savedRun();
+    if (restore === undefined) void openFragment(openRun, fragment).then(() => reportLostRecording(name));
     else restore();
   });
+  const { recording: name } = savedRun();
   await openFragment(loadRun, location.hash);
+  await openHistory?.();
+  reportLostRecording(name);
+  hasOpenedUrl.value = true;
   effect(() => {
+    if (view.value === 'exercises') saveRun({ text: runText.value });
+  });
+  effect(() => {
+    if (lessonName.value === undefined) saveRun({ recording: recording.value });
+  });
+  effect(() => {
+    if (stateBehindLesson.value !== undefined) return undefined;
     let isStale = false;
     // The URL gets the edits at once, and the digest when the run has finished.
     const shared = {

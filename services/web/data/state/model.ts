@@ -8,14 +8,14 @@ import { createSimulationPlayback } from '../playback/playhead.ts';
 import { runProgress } from '../playback/run-progress.ts';
 import type { Viewport } from '../playback/viewport.ts';
 import { storage } from '../storage/storage.ts';
-import { onNavigation, pushFragment, pushVisit, replaceFragment } from './navigation.ts';
+import { onNavigation, pushFragment, pushVisit, replaceFragment, runTextOf } from './navigation.ts';
 import { isSimulated } from './simulated.ts';
 import { Store } from './store.ts';
-import { formatUrlState, parseUrlState, type UrlState, type View } from './url-state.ts';
+import { formatUrlState, isLessonLink, parseUrlState, type UrlState, type View } from './url-state.ts';
 
 export const store = new Store(isSimulated ? () => createSimulationPlayback(runProgress) : undefined);
 /** The run that is simulated in the browser, as encoded in the URL. */
-export const runText = signal(parseUrlState(location.hash).run);
+export const runText = signal(runTextOf(location.hash));
 /** The comparison that the URL has opened, as long as it is shown. */
 export const compareText = signal(parseUrlState(location.hash).compare);
 
@@ -123,9 +123,14 @@ export function currentUrlState(run = runText.value): UrlState {
  */
 const urlDebounceMs = 300;
 
+/** While a lesson shows its own run, the URL keeps this state of the user's run, so that a reload does not lose it. */
+export const stateBehindLesson = signal<Pick<UrlState, 'atUs' | 'speed' | 'compare'> | undefined>(undefined);
+
 let isRunOmitted = (): boolean => false;
-const currentFragment = (): string =>
-  formatUrlState({ ...currentUrlState(), ...(isRunOmitted() && { run: undefined }) });
+function currentFragment(): string {
+  const omitsRun = lessonName.value === undefined && isRunOmitted();
+  return formatUrlState({ ...currentUrlState(), ...stateBehindLesson.value, ...(omitsRun && { run: undefined }) });
+}
 
 /**
  * Applies the URL now and whenever the user edits it, and keeps the URL up to date. While `omitsRun` is true, the URL
@@ -135,7 +140,7 @@ export function syncWithUrl(omitsRun: () => boolean = () => false): void {
   isRunOmitted = omitsRun;
   const applyFragment = (fragment: string, isSameVisit = false): void => {
     const urlState = parseUrlState(fragment);
-    view.value = urlState.view;
+    if (!isLessonLink(fragment)) view.value = urlState.view;
     lessonName.value = urlState.lesson;
     if (urlState.assignment !== undefined) assignment.value = urlState.assignment;
     if (urlState.exercise !== undefined) exerciseText.value = urlState.exercise;
@@ -147,7 +152,11 @@ export function syncWithUrl(omitsRun: () => boolean = () => false): void {
       store.playback.setSpeed(urlState.speed ?? 1, performance.now());
   };
   applyFragment(location.hash);
-  onNavigation((fragment, leftVisit) => applyFragment(fragment, leftVisit === undefined));
+  onNavigation((fragment, leftVisit) => {
+    applyFragment(fragment, leftVisit === undefined);
+    // Such a link lacks the view and the run, which a reload needs.
+    if (isLessonLink(fragment)) replaceFragment(currentFragment());
+  });
 
   let writeTimer = 0;
   effect(() => {

@@ -76,6 +76,12 @@ export function parseUrlState(fragment: string): UrlState {
   };
 }
 
+/** The query of a page that is simulated only for as long as its lesson lasts. */
+export const lessonQuery = '?simulated=lesson';
+
+/** Whether a URL names a lesson, but no view to show behind it. */
+export const isLessonLink = (fragment: string): boolean => /^#lesson=[^&]*$/.test(fragment);
+
 export function formatUrlState({
   view,
   node,
@@ -88,7 +94,10 @@ export function formatUrlState({
   exercise,
 }: UrlState): string {
   // An exercise does not depend on the cluster.
-  if (view === 'exercises' && lesson === undefined) return `#view=exercises${exercise ? `&${exercise}` : ''}`;
+  if (view === 'exercises') {
+    const inFront = lesson === undefined ? '' : `&${new URLSearchParams({ lesson })}`;
+    return `#view=exercises${inFront}${exercise ? `&${exercise}` : ''}`;
+  }
   const params = new URLSearchParams({
     ...(run === undefined ? {} : { run }),
     view: view === 'room' ? 'cluster' : view,

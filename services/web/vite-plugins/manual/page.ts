@@ -1,10 +1,12 @@
 /** Renders one page of the manual as HTML. Paths count from the root of the repository, or of the web UI. */
+
 import { posix } from 'node:path';
 import GithubSlugger from 'github-slugger';
 import { Marked, Renderer } from 'marked';
 import { element, escapeXml } from '../../../../shared/diagrams/markup.ts';
 import { type ExerciseUrl, formatExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 import { withoutSolutions } from '../../../../shared/teaching/solutions.ts';
+import { lessonQuery } from '../../data/state/url-state.ts';
 import { findRun, isRunCommand, type RunLink } from './run-links.ts';
 import { addDefaults, findAssignment, findExercise, findLesson } from './view-links.ts';
 
@@ -147,7 +149,7 @@ export async function renderMarkdown(path: string, source: string): Promise<Page
         const name = findLesson(text.replaceAll(/\s+/g, ' '));
         if (name === undefined) return false;
         lessons.push([name, section]);
-        return element('a', { href: `${root}?simulated#lesson=${name}` }, escapeXml(text));
+        return element('a', { href: `${root}${lessonQuery}#lesson=${name}` }, escapeXml(text));
       },
     },
   });
