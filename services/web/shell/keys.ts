@@ -12,7 +12,7 @@ import { isLessonListOpen } from '../lessons/progress.ts';
 const pressable = 'button, a, summary, [role="button"], [type="checkbox"]';
 
 /** Elements that handle the arrow keys, Home and End themselves. */
-const scrollable = '[tabindex="0"]:not(.term)';
+const scrollable = '[tabindex="0"]:not(.term), [type="range"]';
 
 /** Returns the item `by` positions from `current`, clamped to the ends of the list. */
 const neighbourOf = <T>(list: readonly T[], current: T, by: number): T =>

@@ -46,7 +46,8 @@ it.each([
   await page.locator('.picture-crash', { hasText: /master is waiting for RELEASE from \w+, which is down/ }).waitFor();
   await page.locator('.part-status', { hasText: 'The lock is stuck' }).waitFor();
   expect((await page.locator('.first-screen').textContent()).match(/wait(?:s|ing) for RELEASE/g)).toHaveLength(1);
-  expect(await countControls(page)).toBe(11);
+  // A simulation also has the slider.
+  expect(await countControls(page)).toBe(start === serveSite ? 12 : 11);
   expect(await seriousViolationsOn(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Kill the holder' }).click();

@@ -52,7 +52,8 @@ function stopLoadingAfter(seconds) {
     constructor(...args) {
       super(...args);
       this.addEventListener('message', (event) => {
-        if (event.data.uptoUs > seconds * 1e6) event.stopImmediatePropagation();
+        const { uptoUs, outcome } = event.data;
+        if ((uptoUs ?? outcome?.spanUs) > seconds * 1e6) event.stopImmediatePropagation();
       });
     }
   };
@@ -96,3 +97,14 @@ it.each([
     expect(errors).toEqual([]);
   },
 );
+
+it('jumps to the end of a history that is not loaded yet, and says that it is loading', async () => {
+  const { page } = await openPage(browser, { viewport: { width: 1366, height: 768 } });
+  onTestFinished(() => page.close());
+  page.setDefaultTimeout(longTimeout.timeout);
+  await page.addInitScript(stopLoadingAfter, 2);
+  await page.goto(await serve());
+  await page.getByRole('heading', { name: 'history.jsonl' }).waitFor();
+  await page.getByRole('slider', { name: 'Time in the run' }).press('End');
+  await page.locator('.instant', { hasText: /^00:00:[1-9]\d.*loading…$/ }).waitFor();
+});

@@ -3,6 +3,7 @@
 import { listStops } from '../../data/analysis/stops.ts';
 import { showNotice } from '../../data/control/notices.ts';
 import { canShowInstant, showInstant } from '../../data/control/past-links.ts';
+import { runProgress } from '../../data/playback/run-progress.ts';
 import { xOf, zoomViewport } from '../../data/playback/viewport.ts';
 import { requestRepaint } from '../../data/state/animation.ts';
 import { fitDiagram, releaseScale } from '../../data/state/diagram-span.ts';
@@ -13,6 +14,9 @@ import { shownBetween } from '../spacetime/scene.ts';
 
 const { playback } = store;
 const now = (): number => performance.now();
+
+/** The latest instant to which the playhead can move. A simulated run or a recording has a known future. */
+const latestUs = (): number => (isSimulated ? runProgress.endUs : playback.live(now()));
 
 /** A running cluster is never silent for this long. */
 const searchUs = 3_000_000;
@@ -39,7 +43,7 @@ export function stepToEvent(to: 'before' | 'after'): void {
   const ownStops = diagram.isShown ? undefined : listStops(store, view.peek(), atUs)?.filter(canShowInstant);
   const stops = (ownStops ?? listInstants(atUs)).toSorted((a, b) => a - b);
   const instant = to === 'before' ? stops.findLast((us) => us < atUs) : stops.find((us) => us > atUs);
-  if (instant === undefined || instant > playback.live(now())) return;
+  if (instant === undefined || instant > latestUs()) return;
   if (ownStops === undefined || store.snapshots.knows(instant)) playback.seek(instant);
   else showInstant(instant);
 }
@@ -50,7 +54,7 @@ const defaultSpanUs = 10_000_000;
 /** Moves the playhead by a fraction of the space-time diagram's width. */
 export function movePlayhead(fraction: number): void {
   const { width, usPerPx } = diagram.view;
-  playback.seek(Math.min(playback.live(now()), playback.at(now()) + fraction * (width * usPerPx || defaultSpanUs)));
+  playback.seek(Math.min(latestUs(), playback.at(now()) + fraction * (width * usPerPx || defaultSpanUs)));
 }
 
 /** Multiplies the time span of the space-time diagram by `factor`. */

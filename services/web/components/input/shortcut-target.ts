@@ -5,7 +5,8 @@
  * has reached it by keyboard.
  */
 
-const inputSelector = 'input:not([type="checkbox"]), textarea, select, [contenteditable], dialog[open] *';
+const inputSelector =
+  'input:not([type="checkbox"], [type="range"]), textarea, select, [contenteditable], dialog[open] *';
 
 /** The list outside a dialog that the user has clicked, until the next click or Tab. */
 let clickedList: HTMLSelectElement | undefined;

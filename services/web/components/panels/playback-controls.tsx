@@ -1,4 +1,4 @@
-/** The playback controls: pause, step, speed, and the displayed time. */
+/** The playback controls: pause, step, speed, the slider, and the displayed time. */
 
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
@@ -12,6 +12,7 @@ import { isSimulated } from '../../data/state/simulated.ts';
 import { keyNames } from '../../text/platform.ts';
 import { stepToEvent } from '../input/actions.ts';
 import { Select } from '../widgets/select.tsx';
+import { RunLength, TimeSlider } from './time-slider.tsx';
 
 /** Each speed is written as `1/10` or `1`. A URL may have set one that the list lacks. */
 const listSpeeds = (current: number) =>
@@ -47,6 +48,7 @@ export function PlaybackControls() {
           onChange={(speed) => playback.setSpeed(speed, performance.now())}
         />
       </label>
+      {isSimulated && <TimeSlider />}
       <PlayheadTime />
     </div>
   );
@@ -92,6 +94,7 @@ function PlayheadTime() {
   return (
     <p class="instant">
       <time>{atUs < 0 ? '–' : timeOfDay(atUs).slice(0, canReadMs ? undefined : 8)}</time>
+      {isSimulated && <RunLength atUs={atUs} />}
       {store.isCutOff.value ? (
         <LastUpdate />
       ) : playback.motion.value === 'live' || behindUs < minLagUs || isFinished ? null : (

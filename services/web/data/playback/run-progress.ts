@@ -8,4 +8,5 @@ export const recording = signal<string | undefined>(undefined);
 export const isOpeningRecording = signal(false);
 /** Whether the page has asked for the run or the history that its URL names. */
 export const hasOpenedUrl = signal(false);
-export const runProgress: RunProgress = { uptoUs: 0, isOver: false, seenUs: 0 };
+/** `endUs` is the time at which the run will end. */
+export const runProgress: RunProgress & { endUs: number } = { uptoUs: 0, endUs: 0, isOver: false, seenUs: 0 };

@@ -115,6 +115,7 @@ function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'histo
         if (drawnRun !== run) store.updateDisplay(nowMs);
       });
       runProgress.uptoUs = message.uptoUs;
+      runProgress.endUs = message.endUs;
       requestRepaint();
       if (drawnRun !== run) reportDrawn(run);
       sentCommands.answer(experiment.peek().edits, message.answers);

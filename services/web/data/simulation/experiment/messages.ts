@@ -42,6 +42,7 @@ export type FromWorker =
       readonly is: 'frames';
       readonly run: number;
       readonly uptoUs: number;
+      readonly endUs: number;
       readonly frames: readonly ServerFrame[];
       readonly answers: EditAnswers;
     }

@@ -8,6 +8,8 @@ import type { EditAnswers } from './answers.ts';
 
 export interface RunSource {
   readonly uptoUs: number;
+  /** The time at which the run will end, or has ended. */
+  readonly endUs: number;
   readonly isOver: boolean;
   /** Why the run ended early, as a sentence for the user. */
   readonly stopReason?: string | undefined;

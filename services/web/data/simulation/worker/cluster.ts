@@ -94,8 +94,12 @@ export class SimulatedCluster implements RunSource {
     return this.#sim.now();
   }
 
+  get endUs(): number {
+    return this.#stopReason === undefined ? this.#scenario.span : this.uptoUs;
+  }
+
   get isOver(): boolean {
-    return this.#stopReason !== undefined || this.#sim.now() >= this.#scenario.span;
+    return this.uptoUs >= this.endUs;
   }
 
   get stopReason(): string | undefined {

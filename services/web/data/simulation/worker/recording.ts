@@ -25,11 +25,11 @@ import { MonitorFeed, needsSnapshot, nextTickTime } from './monitor-feed.ts';
 
 export class Recording implements RunSource {
   readonly run: Run;
+  readonly endUs: number;
   readonly #file: HistoryFile;
   readonly #replay: Replay;
   readonly #switches: readonly Switch[];
   readonly #events: readonly HistoryEvent[];
-  readonly #endUs: number;
   /** The algorithms that a member runs when it starts. */
   readonly #setup: SetupView;
   readonly #feed: MonitorFeed;
@@ -65,10 +65,9 @@ export class Recording implements RunSource {
     const commands = file.events.filter(({ kind }) => isCommandNote(kind));
     const notes = [...commands.map(shift), ...listCommandNotes(this.run)];
     this.#events = [...notes, ...this.run.history].sort((a, b) => a.trueUs - b.trueUs);
-    this.#endUs = Math.max(later(this.run.from, scenario.span), this.#events.at(-1)?.trueUs ?? 0);
-    this.#feed = new MonitorFeed(
-      { ...this.run, scenario: { ...scenario, span: this.#endUs as Duration } },
-      (verdicts) => qualifyVerdicts(verdicts, replay),
+    this.endUs = Math.max(later(this.run.from, scenario.span), this.#events.at(-1)?.trueUs ?? 0);
+    this.#feed = new MonitorFeed({ ...this.run, scenario: { ...scenario, span: this.endUs as Duration } }, (verdicts) =>
+      qualifyVerdicts(verdicts, replay),
     );
   }
 
@@ -97,7 +96,7 @@ export class Recording implements RunSource {
   }
 
   get isOver(): boolean {
-    return this.#now >= this.#endUs;
+    return this.#now >= this.endUs;
   }
 
   /** A recording accepts no commands. */
@@ -121,7 +120,7 @@ export class Recording implements RunSource {
   }
 
   tick(): readonly ServerFrame[] {
-    this.#now = Math.min(nextTickTime(this.#now), this.#endUs) as TrueTime;
+    this.#now = Math.min(nextTickTime(this.#now), this.endUs) as TrueTime;
     const history = this.#events;
     for (
       ;

@@ -156,7 +156,7 @@ function sendCachedRun(
 ): void {
   const { frames, outcome } = cached;
   source = cached.source;
-  const { answers = noAnswers } = source;
+  const { answers = noAnswers, endUs } = source;
   // Send the frames up to `untilUs` in a separate message, so that the web UI can show them before it receives the
   // rest.
   const isSnapshot = (frame: ServerFrame): boolean =>
@@ -168,13 +168,14 @@ function sendCachedRun(
     is: 'frames',
     run,
     uptoUs: Math.min(source.uptoUs, untilUs),
+    endUs,
     frames: [source.hello(run, eastMinutes), ...frames.slice(0, first)],
     answers,
   });
   standby = undefined;
   const { uptoUs } = source;
   afterDrawn(run, () => {
-    send({ is: 'frames', run, uptoUs, frames: frames.slice(first), answers });
+    send({ is: 'frames', run, uptoUs, endUs, frames: frames.slice(first), answers });
     send({ is: 'over', run, outcome });
     isIdle = true;
     advanceStandby();
@@ -208,12 +209,12 @@ function computeSlice(run: number, runSource: RunSource, before: readonly Server
   // End the slice as soon as the first frames that the web UI waits for are ready.
   const shouldContinue = (): boolean => untilUs === 0 || runSource.uptoUs < untilUs;
   while (!runSource.isOver && shouldContinue() && performance.now() < endMs) frames.push(...runSource.tick());
-  const { uptoUs, isOver } = runSource;
+  const { uptoUs, endUs, isOver } = runSource;
   if (uptoUs < untilUs && !isOver) {
     setTimeout(() => withErrorReport(run, () => computeSlice(run, runSource, frames, untilUs)));
     return;
   }
-  send({ is: 'frames', run, uptoUs, frames, answers: runSource.answers ?? noAnswers });
+  send({ is: 'frames', run, uptoUs, endUs, frames, answers: runSource.answers ?? noAnswers });
   if (experiment !== undefined) for (const frame of frames) if (frame.type !== 'hello') sentFrames.push(frame);
   if (!isOver) {
     const resume = (): void => withErrorReport(run, () => computeSlice(run, runSource, [], 0));
