@@ -76,9 +76,6 @@ export function parseUrlState(fragment: string): UrlState {
   };
 }
 
-/** The query of a page that is simulated only for as long as its lesson lasts. */
-export const lessonQuery = '?simulated=lesson';
-
 /** Whether a URL names a lesson, but no view to show behind it. */
 export const isLessonLink = (fragment: string): boolean => /^#lesson=[^&]*$/.test(fragment);
 

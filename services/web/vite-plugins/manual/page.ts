@@ -6,7 +6,6 @@ import { Marked, Renderer } from 'marked';
 import { element, escapeXml } from '../../../../shared/diagrams/markup.ts';
 import { type ExerciseUrl, formatExerciseUrl } from '../../../../shared/teaching/exercises/url.ts';
 import { withoutSolutions } from '../../../../shared/teaching/solutions.ts';
-import { lessonQuery } from '../../data/state/url-state.ts';
 import { findRun, isRunCommand, type RunLink } from './run-links.ts';
 import { addDefaults, findAssignment, findExercise, findLesson } from './view-links.ts';
 
@@ -149,7 +148,7 @@ export async function renderMarkdown(path: string, source: string): Promise<Page
         const name = findLesson(text.replaceAll(/\s+/g, ' '));
         if (name === undefined) return false;
         lessons.push([name, section]);
-        return element('a', { href: `${root}${lessonQuery}#lesson=${name}` }, escapeXml(text));
+        return element('a', { href: `${root}?simulated=lesson#lesson=${name}` }, escapeXml(text));
       },
     },
   });
