@@ -37,7 +37,7 @@ function openWork(files: readonly File[]): void {
 const packAgain = 'compress its folder into a zip file and drop it here';
 const advice = {
   folder: `It is a folder. To open saved work, ${packAgain}. To open a lecturer’s assignment, press “Open an assignment” in Code.`,
-  program: `To use this program, choose its assignment and its language in Code and paste its text into the editor. To open saved work, ${packAgain}.`,
+  program: `To use this program, choose its assignment in Code, and drop the file there. To open saved work, ${packAgain}.`,
   part: `It is only part of your saved work. To open the work, ${packAgain}.`,
   run: 'This page shows a live cluster. To open a scenario or a history, open a simulation from Scenarios and drop the file there.',
   other: 'This page opens the zip file from “Save my work”, a scenario, a saved run or a history.',

@@ -238,7 +238,7 @@ it('says what to do with a dropped file that it does not open', async () => {
   };
   await page.locator('.sheet').waitFor();
   for (const [name, advice] of [
-    ['ring.py', 'paste its text'],
+    ['ring.py', 'drop the file there'],
     ['lockstep-work.json', 'compress its folder'],
     ['record.pdf', 'Save my work'],
   ]) {
