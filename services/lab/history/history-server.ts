@@ -30,15 +30,6 @@ export async function serveHistory({ path, text, file }: ServedHistory, span: Sp
   if (webBuildState() !== 'current') console.error('Building the web UI…');
   const buildError = await buildWebUi();
   if (buildError !== undefined) throw cannotStart(`the web UI cannot be built: ${buildError}`);
-  const server = express()
-    .use(securityHeaders)
-    .use((request, response, next) =>
-      loopbackHosts.includes(parseHostHeader(request.headers.host) ?? '') ? next() : response.sendStatus(403),
-    )
-    .get('/history.jsonl', (_, response) => void response.type('text/plain').send(text))
-    .use(express.static(join(packageFolder, 'dist/page')))
-    .listen(0, loopback);
-  await once(server, 'listening');
   const config = file.run?.config;
   const workload =
     config &&
@@ -48,5 +39,16 @@ export async function serveHistory({ path, text, file }: ServedHistory, span: Sp
     ...(span && { from: `${span.fromUs}`, until: `${span.untilUs}` }),
     ...(span && workload && { only: workload === 'mutex' ? 'lock' : workload }),
   });
+  const server = express()
+    .use(securityHeaders)
+    .use((request, response, next) =>
+      loopbackHosts.includes(parseHostHeader(request.headers.host) ?? '') ? next() : response.sendStatus(403),
+    )
+    .get('/history.jsonl', (_, response) => void response.type('text/plain').send(text))
+    // Without a query, as after a lesson, the page would wait for a cluster.
+    .get('/', (request, response, next) => (request.url === '/' ? response.redirect(`/?${query}`) : next()))
+    .use(express.static(join(packageFolder, 'dist/page')))
+    .listen(0, loopback);
+  await once(server, 'listening');
   return `http://${loopback}:${(server.address() as AddressInfo).port}/?${query}#view=lab`;
 }

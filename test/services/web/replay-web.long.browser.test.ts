@@ -46,6 +46,18 @@ it('shows the history again after a lesson in which the page was reloaded', asyn
   expect(await page.getByRole('alert').count()).toBe(0);
 });
 
+it('shows the history after a lesson that a chapter has opened', async () => {
+  const { page } = await openPage(browser, { viewport: { width: 1366, height: 768 } });
+  onTestFinished(() => page.close());
+  page.setDefaultTimeout(longTimeout.timeout);
+  await page.goto(new URL('/?simulated=lesson#lesson=ring', await serve()).href);
+  await page.getByText('Rule 1.').waitFor();
+  await page.keyboard.press('Escape');
+  await page.waitForURL(/\?history=/);
+  await page.evaluate(`location.hash = 'view=lab'`);
+  await page.getByRole('heading', { name: 'history.jsonl' }).waitFor();
+});
+
 /** As on a slow computer, the page has only the first part of the history when the user clicks. */
 function stopLoadingAfter(seconds) {
   globalThis.Worker = class extends Worker {
