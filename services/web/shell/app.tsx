@@ -3,8 +3,8 @@
 import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { caveatsOf } from '../../../shared/monitor/sentences/caveats.ts';
+import { Notices } from '../components/operate/notices.tsx';
 import { Operate } from '../components/operate/operate.tsx';
-import { FooterNotices } from '../components/panels/aside-notes.tsx';
 import { LabErrors } from '../components/panels/lab-errors.tsx';
 import { PlaybackControls } from '../components/panels/playback-controls.tsx';
 import { ProgramFailures } from '../components/panels/program-failures.tsx';
@@ -103,13 +103,13 @@ export function App() {
       <Operate />
       <Caveats hasRun={hasRun} />
       <main>{hasRun ? <Content /> : <p class="waiting">{waitingText()}</p>}</main>
-      {view.value !== 'home' && (
+      {view.value !== 'home' && !hidesPlayback && !isOpeningRecording.value && (
         <footer>
-          <FooterNotices />
-          {!hidesPlayback && !isOpeningRecording.value && <PlaybackControls />}
+          <PlaybackControls />
         </footer>
       )}
       {(view.value === 'room' || (view.value === 'lab' && isSimulated)) && hasRun && <SpaceTimeDiagram />}
+      <Notices />
       <Announcement />
       <StoryDialog />
       <RunReportDialog />

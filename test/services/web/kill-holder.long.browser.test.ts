@@ -52,7 +52,7 @@ it.each([
 
   await page.getByRole('button', { name: 'Kill the holder' }).click();
   await page
-    .locator('footer')
+    .locator('.toasts')
     .getByText(/^No node was killed: nobody can enter\. master is waiting for RELEASE/)
     .waitFor();
   await page.getByRole('button', { name: /^Restart \w+$/ }).click();

@@ -146,6 +146,38 @@ it('says why the buttons are off in each view that has some, and leaves the Over
   }
 });
 
+it.each([
+  ['a projector', projector, true],
+  ['a laptop', laptop, false],
+  ['a phone', { width: 390, height: 720 }, false],
+])('a notice covers and moves no control on %s', async (_, size, isLecture) => {
+  const page = await openSimulated(5);
+  await measure(page, [], isLecture);
+  await page.setViewportSize(size);
+  /** The place of each control, and whether a click on its middle reaches it. */
+  const listControls = () =>
+    page.locator(':is(button, select, a):visible:not(.toasts *)').evaluateAll((all) =>
+      all.map((control) => {
+        const { x, y, width, height } = control.getBoundingClientRect();
+        const isReached = control.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+        return { text: control.textContent, x, y, isReached };
+      }),
+    );
+  for (const view of [...Object.keys(mainPictures), 'Cluster', 'Scenarios']) {
+    await showView(page, view);
+    await page.locator('main :is(.drawing, .node)').first().waitFor();
+    // A picture is drawn again when its size is known.
+    await page.evaluate('new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))');
+    const before = await listControls();
+    // The run has ended, so the command is refused and changes nothing else.
+    await page.keyboard.press('e');
+    const dismiss = page.getByRole('button', { name: 'Dismiss' });
+    await dismiss.waitFor();
+    expect(await listControls(), view).toEqual(before);
+    await dismiss.click();
+  }
+});
+
 it('offers neither Lecture nor Operate in Verdicts and History', async () => {
   const page = await openSimulated(3);
   await page.getByRole('button', { name: 'Lecture', exact: true }).click();

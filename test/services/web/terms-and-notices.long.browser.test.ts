@@ -36,13 +36,12 @@ it('explains a term on hover and on focus, until Esc', async () => {
   await tooltip.waitFor({ state: 'detached' });
 });
 
-it('reports a kill beside the nodes, and zooms to its election', async () => {
+it('reports a kill below the diagram, and zooms to its election', async () => {
   await page.getByRole('switch', { name: 'Operate' }).click();
   await page.getByRole('button', { name: /^Kill leader/ }).click();
   const notice = await page.locator('.toasts li', { hasText: 'master crashed' }).boundingBox();
-  const [topology, diagram] = [await page.locator('.stage').boundingBox(), await page.locator('.strip').boundingBox()];
-  expect(notice.x).toBeGreaterThan(topology.x + topology.width);
-  expect(notice.y + notice.height).toBeLessThan(diagram.y);
+  const diagram = await page.locator('.strip').boundingBox();
+  expect(notice.y).toBeGreaterThanOrEqual(diagram.y + diagram.height);
   await page.locator('.node', { hasText: 'sols' }).locator('.crown').waitFor();
   const lastElection = () => visit.lab.monitor.journal.lastAt('election');
   await expect.poll(lastElection, { timeout: 30_000 }).toMatchObject({ winners: [4], isOver: true });

@@ -5,20 +5,15 @@
 
 import { formatTimeOfDay } from '../../../../shared/monitor/sentences/format.ts';
 import { dismissNotice, type Notice, noticeLog, notices } from '../../data/control/notices.ts';
-import { operatorCapabilities } from '../../data/control/operator.ts';
 import { utcOffsetMinutes } from '../../data/state/model.ts';
 import { placeOf } from '../../text/commands.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 import { SendButton } from '../widgets/send-button.tsx';
 
-/** Further notices appear only in the log. */
-const maxShown = 2;
-
 export function Notices() {
-  if (operatorCapabilities.value === null && notices.value.length === 0) return null;
   return (
     <ul class="toasts" aria-live="polite">
-      {notices.value.slice(-maxShown).map((notice) => (
+      {notices.value.map((notice) => (
         <li key={notice.id} class={notice.ok ? 'good' : 'bad'}>
           <NoticeText {...notice} />
           <NoticeButton {...notice} />

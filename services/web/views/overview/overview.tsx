@@ -3,7 +3,6 @@
 import { ClockPicture } from '../../components/clock-chart/clocks.tsx';
 import { LastElection } from '../../components/leader/last-election.tsx';
 import { LeaderPicture } from '../../components/leader/leader.tsx';
-import { Notices } from '../../components/operate/notices.tsx';
 import { isReportOpen } from '../../components/report/open-report.ts';
 import { StatusIcon } from '../../components/widgets/icons.tsx';
 import { lockLineOf, violationLineOf } from '../../data/analysis/summary-lines.ts';
@@ -26,7 +25,6 @@ function Summary() {
   return (
     <div class="summary-lines">
       <p class={lock.tone}>{lock.text}</p>
-      <Notices />
       {violation && (
         <p class={violation.tone}>
           <StatusIcon tone={violation.tone} />

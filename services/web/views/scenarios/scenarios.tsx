@@ -4,7 +4,6 @@
  */
 
 import { useEffect, useRef } from 'preact/hooks';
-import { AsideNotes } from '../../components/panels/aside-notes.tsx';
 import { StatusPanel } from '../../components/panels/status-panel.tsx';
 import { Topology } from '../../components/topology/topology.tsx';
 import { chooseRun, comparison, isScenarioListOpen } from '../../data/simulation/source.ts';
@@ -57,7 +56,6 @@ function Run() {
     <div class="with-stage lab tall">
       <Topology />
       <aside>
-        <AsideNotes />
         <StatusPanel />
         {!isLecture.value && (
           <div class="panel bench">
