@@ -1,7 +1,7 @@
 /** The static site's Scenarios view: its controls, shared URLs, recorded histories, comparisons and model checker. */
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { decodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
+import { decodeSharedRun, encodeSharedRun } from '../../../services/web/data/simulation/experiment/shared-run.ts';
 import { parseUrlState } from '../../../services/web/data/state/url-state.ts';
 import { scenarios } from '../../../shared/scenarios/catalog/index.ts';
 import type { Scenario } from '../../../shared/scenarios/scenario.ts';
@@ -92,13 +92,27 @@ it('compares two runs side by side', async () => {
   await page.getByText('Compare a broken algorithm with a correct one').click();
   await page.getByRole('button', { name: /^A network partition/ }).click();
   const row = (name: RegExp) => page.getByRole('row', { name }).getByRole('cell').allTextContents();
-  await page.getByRole('row', { name: /^election.one-leader/ }).waitFor();
+  await page.getByRole('row', { name: /^More than one leader/ }).waitFor();
   // Safe mode guarantees a single lease instead of a single leader, and that invariant holds.
-  expect(await Promise.all([row(/^election.one-leader/), row(/^election.one-lease/)])).toEqual([
-    ['violated, as expected', '-'],
-    ['-', 'holds'],
+  expect(await Promise.all([row(/^More than one leader/), row(/^Two leaders with a lease/)])).toEqual([
+    ['yes, as expected', 'not checked'],
+    ['not checked', 'no'],
   ]);
   await expect.poll(() => page.url(), { timeout: 30_000 }).toContain('compare=split-safe');
+  await page.close();
+});
+
+it.each([
+  { width: 1280, height: 720 },
+  { width: 390, height: 720 },
+])('cuts off no sentence or value of a comparison in a window $width wide', async (size) => {
+  const run = await encodeSharedRun({ scenario: 'split-classic', edits: [] });
+  const page = await open(`#run=${run}&view=lab&at=6000000&compare=cristian`);
+  await page.setViewportSize(size);
+  await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
+  await page.locator('.sentence', { hasText: /are leaders at the same time/ }).waitFor();
+  for (const selector of ['.seen .sentence', '.comparison'])
+    expect(await page.locator(selector).evaluate((box) => box.scrollWidth - box.clientWidth), selector).toBe(0);
   await page.close();
 });
 

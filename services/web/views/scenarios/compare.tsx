@@ -7,16 +7,15 @@
 
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { comparisonRowsOf } from '../../../../shared/simulation/report/side-by-side.ts';
 import { useFocus } from '../../components/input/focus.ts';
 import { TableHead } from '../../components/widgets/table-head.tsx';
-import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
 import { type Comparison, variants, withoutChanges } from '../../data/simulation/experiment/comparisons.ts';
 import { withoutParsedFile } from '../../data/simulation/experiment/file-scenario.ts';
 import type { RunResult } from '../../data/simulation/experiment/result.ts';
 import { encodeSharedRun } from '../../data/simulation/experiment/shared-run.ts';
 import { compareWith, endComparison, experiment, runResult } from '../../data/simulation/source.ts';
 import { store } from '../../data/state/model.ts';
+import { listDifferences } from './differences.ts';
 import { RunPane } from './run-pane.tsx';
 import { hasLock } from './set-up.tsx';
 
@@ -100,24 +99,11 @@ export function SideBySide({ other: run, captions }: Comparison) {
   );
 }
 
-/** A verdict has the same words as in the Verdicts view. */
-const inWords = (cell = ''): string =>
-  Object.hasOwn(verdictStyles, cell) ? verdictStyles[cell as keyof typeof verdictStyles].text : cell;
-
 export function ComparisonTable({ captions }: Comparison) {
   const one = runResult.value;
   const two = other.value;
-  const [titles, ...rows] =
-    one === undefined || two === undefined
-      ? []
-      : comparisonRowsOf([
-          [captions[0], one.figures],
-          [captions[1], two.figures],
-        ]);
-  // Verdicts come before numbers.
-  const rank = ([, a = '', b = '']: readonly string[]): number => (/[a-z]/.test(a + b) ? 0 : 1);
-  const differences = rows.filter(([, a, b]) => a !== b).toSorted((first, second) => rank(first) - rank(second));
-  const isEqual = titles !== undefined && differences.length === 0;
+  const rows = one === undefined || two === undefined ? undefined : listDifferences(one, two);
+  const isEqual = rows?.length === 0;
   return (
     <section class="panel comparison" aria-label="Comparison" tabIndex={0} ref={useFocus()}>
       <p>
@@ -126,15 +112,18 @@ export function ComparisonTable({ captions }: Comparison) {
           Back to one run
         </button>
       </p>
-      {titles !== undefined && !isEqual && (
+      {rows === undefined && <p class="soft">The table appears when both runs have been simulated.</p>}
+      {rows !== undefined && !isEqual && (
         <table>
-          <TableHead columns={titles} />
+          <TableHead columns={['', ...captions]} />
           <tbody>
-            {differences.map(([rowTitle = '', a, b]) => (
-              <tr key={rowTitle}>
-                <th scope="row">{rowTitle}</th>
-                <td>{inWords(a)}</td>
-                <td>{inWords(b)}</td>
+            {rows.map(({ title, rule, cells: [a, b] }) => (
+              <tr key={rule ?? title}>
+                <th scope="row">
+                  {title} {rule && <code class="soft">{rule}</code>}
+                </th>
+                <td>{a}</td>
+                <td>{b}</td>
               </tr>
             ))}
           </tbody>

@@ -1,8 +1,9 @@
 /** The result of a finished run. */
 
-import type { CheckResult } from '../../../../../shared/scenarios/scenario.ts';
+import type { CheckResult, Scenario } from '../../../../../shared/scenarios/scenario.ts';
 import { type Figures, figuresOf } from '../../../../../shared/simulation/report/figures.ts';
 import { digestOf } from '../../../../../shared/simulation/simulator/digest.ts';
+import { type ClockErrors, measureClockErrors } from './clock-errors.ts';
 import type { RunSource } from './run-source.ts';
 
 export interface RunResult extends CheckResult {
@@ -11,6 +12,9 @@ export interface RunResult extends CheckResult {
   /** A hash of the whole history. Equal digests mean equal runs. */
   readonly digest: string;
   readonly figures: Figures;
+  /** The one with which the run starts. */
+  readonly clockAlgorithm: Scenario['clock'];
+  readonly clockErrors: ClockErrors | undefined;
   /** Present if the run ended early. The result then covers the run so far. */
   readonly stopReason?: string;
 }
@@ -18,12 +22,14 @@ export interface RunResult extends CheckResult {
 export function resultOf(source: Pick<RunSource, 'run' | 'check' | 'stopReason'>): RunResult {
   const { run, stopReason } = source;
   const checked = source.check();
-  const { title, span } = run.scenario;
+  const { title, span, clock } = run.scenario;
   return {
     title,
     spanUs: span,
     digest: digestOf(run.history),
     figures: figuresOf(run, checked),
+    clockAlgorithm: clock,
+    clockErrors: measureClockErrors(run),
     ...checked,
     ...(stopReason !== undefined && { stopReason }),
   };
