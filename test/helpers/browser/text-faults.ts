@@ -167,7 +167,7 @@ async function measure({ minFontPx = 0 }: Demands): Promise<readonly string[]> {
   /** What scrolls may pass under an element that stays in place. */
   function layerOf(element: Element | null): Element | null {
     if (element === null) return null;
-    return getComputedStyle(element).position === 'sticky' || element.matches(':popover-open')
+    return ['sticky', 'fixed'].includes(getComputedStyle(element).position) || element.matches(':popover-open')
       ? element
       : layerOf(element.parentElement);
   }

@@ -89,6 +89,7 @@ it.each([
   ['3 simulated members', () => openSimulated(3)],
   ['5 simulated members', () => openSimulated(5)],
   ['10 simulated members', () => openSimulated(10)],
+  ['three members down', () => openSimulated(5, {}, ['6s kill sols', '7s kill tapmi'])],
   ['a ring and a stuck lock', () => openSimulated(10, { election: 'ring', mutex: 'ricart-agrawala' })],
   ['a crashed holder', openAfterHolderCrashed],
 ])('Lecture shrinks no picture of %s, and keeps it in the window', async (_, openCluster) => {

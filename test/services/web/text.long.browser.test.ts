@@ -154,3 +154,27 @@ it.concurrent.for(lessons.map(({ name }) => name))('the lesson %s is readable', 
     }),
   ),
 );
+
+const phone = { width: 390, height: 720 };
+
+it('the note at the end of a run fits on a phone', async (context) => {
+  const run = await encodeSharedRun({ scenario: { nodes: 3, spanS: 5 }, edits: [] });
+  await tour(`run=${run}&view=verdicts&at=5000000`, context, async ({ page, measure }) => {
+    await page.setViewportSize(phone);
+    await page.getByRole('button', { name: 'Simulate one more minute' }).waitFor();
+    await measure('the end on a phone');
+  });
+});
+
+it('the tabs of a phone never cover the buttons of a lesson', (context) =>
+  tour('lesson=jump', context, async (one) => {
+    const { page } = one;
+    // This is what a phone's browser leaves below its own bars. A step is then higher than the window.
+    await page.setViewportSize({ ...phone, height: 560 });
+    async function measure(subject: string): Promise<void> {
+      const buttons = await page.locator('.ways').boundingBox();
+      const tabs = await page.locator('.views').boundingBox();
+      context.expect(buttons.y + buttons.height, subject).toBeLessThanOrEqual(tabs.y + 1);
+    }
+    await measureSteps({ ...one, measure }, 'lesson');
+  }));
