@@ -39,7 +39,7 @@ it('offers no commands without the operator token', async () => {
   await viewer.page.goto(lab.url.replace(/#.*/, '#view=cluster'));
   await viewer.page.locator('.line.live').waitFor();
   await viewer.page.keyboard.press('k');
-  expect(await viewer.page.locator('.operate-switch, .operate, .toasts').count()).toBe(0);
+  expect(await viewer.page.locator('.operate-switch, .operate, .toasts li').count()).toBe(0);
   await viewer.page.close();
 });
 
