@@ -179,6 +179,14 @@ it.each([
   }
 });
 
+it('an Overview that is higher than the window scrolls its last line above the notices', async () => {
+  const page = await openSimulated(10);
+  await page.setViewportSize({ width: 1366, height: 500 });
+  await page.evaluate('scrollTo(0, document.documentElement.scrollHeight)');
+  const button = await page.getByRole('button', { name: 'Save a report' }).boundingBox();
+  expect(button.y + button.height).toBeLessThanOrEqual((await page.locator('.toasts').boundingBox()).y + 1);
+});
+
 it('offers neither Lecture nor Operate in Verdicts and History', async () => {
   const page = await openSimulated(3);
   await page.getByRole('button', { name: 'Lecture', exact: true }).click();
