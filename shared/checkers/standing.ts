@@ -11,6 +11,8 @@ interface Judged extends Pick<Verdict, 'verdict' | 'isViolated' | 'ongoing'> {
   readonly earlier?: this;
 }
 
+export type ShownVerdict = Verdict & Judged;
+
 /**
  * Some invariants only promise to reach a state, such as agreement on a leader. Their verdict holds again when that is
  * reached. A violation that a screen has shown must not vanish, so this keeps it with each later verdict.
@@ -18,7 +20,7 @@ interface Judged extends Pick<Verdict, 'verdict' | 'isViolated' | 'ongoing'> {
 export class ShownViolations {
   readonly #last = new Map<string, Verdict>();
 
-  addTo(verdict: Verdict): Verdict & Judged {
+  addTo(verdict: Verdict): ShownVerdict {
     if (verdict.ongoing?.verdict === 'expected-violation')
       this.#last.set(verdict.rule, { ...verdict, ongoing: undefined });
     const earlier = verdict.isViolated || verdict.verdict === 'inconclusive' ? undefined : this.#last.get(verdict.rule);

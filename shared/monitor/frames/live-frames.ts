@@ -10,6 +10,7 @@
 
 import type { Status } from '../../algorithms/clocks/sync-state.ts';
 import type { Algorithm, Mode } from '../../algorithms/elections/config.ts';
+import type { ShownVerdict } from '../../checkers/standing.ts';
 import type { Verdict } from '../../checkers/verdict.ts';
 import type { NodeState } from '../../core/node-state.ts';
 import type { WallClock } from '../../core/wall-clock.ts';
@@ -221,7 +222,7 @@ export interface StateView {
   readonly setup: SetupView | null;
   /** How far apart correct clocks can be under that setup. */
   readonly clockLimits: ClockLimits;
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly ShownVerdict[];
   /** Totals since the nodes started. */
   readonly messages: Readonly<Record<string, MessageCount>>;
   /** How much older the verdicts and the last election are than the rest of the state, rounded down to whole seconds. */
