@@ -126,7 +126,7 @@ it('translates each step of a lesson, and keeps the values of a list of choices'
   await translate(page, 'wraps');
   await page.getByLabel('Compare with').selectOption({ label: 'CRISTIAN INSTEAD OF BERKELEY' });
   await page
-    .getByRole('rowheader', { name: /cristian\./i })
+    .getByRole('rowheader', { name: /MESSAGES \(CRISTIAN\)/ })
     .first()
     .waitFor();
 });
