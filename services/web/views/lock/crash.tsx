@@ -32,11 +32,14 @@ interface Props {
 }
 
 /** The journal has no episode for members that went down without affecting the lock, but it has the change. */
-function findHarmlessCrash({ state, entries, nowUs }: Props, afterUs: number) {
+function findHarmlessCrash({ state, entries, nowUs }: Props, last: Crash | undefined) {
   const change = store.journal.changeAt(nowUs);
-  const names = change?.nodes.filter((id) => isDown(state, id)).map(nameOf) ?? [];
-  if ((change?.kind !== 'crashed' && change?.kind !== 'stopped') || change.fromUs <= afterUs || names.length === 0)
-    return undefined;
+  if (change?.kind !== 'crashed' && change?.kind !== 'stopped') return undefined;
+  // A change has the time of its command, which on a live cluster can be after the node's last report.
+  if (change.id === last?.cause?.id) return undefined;
+  const afterUs = Math.max(last?.fromUs ?? 0, store.journal.switchedUs('mutex', nowUs));
+  const names = change.nodes.filter((id) => isDown(state, id)).map(nameOf);
+  if (change.fromUs <= afterUs || names.length === 0) return undefined;
   const hasGoneOn = entries.some((entry) => hasEntered(entry) && entry.enterUs > change.fromUs);
   const title = `${formatAll(names)} ${change.kind} while not using the lock`;
   return { fromUs: change.fromUs, title, text: hasGoneOn && 'Other nodes have entered since.' };
@@ -45,7 +48,7 @@ function findHarmlessCrash({ state, entries, nowUs }: Props, afterUs: number) {
 export function CrashPicture(props: Props) {
   const { state, kept, nowUs } = props;
   const last = kept?.kind === 'crash' ? kept : findCrash(state, nowUs);
-  const harmless = findHarmlessCrash(props, Math.max(last?.fromUs ?? 0, store.journal.switchedUs('mutex', nowUs)));
+  const harmless = findHarmlessCrash(props, last);
   const crash = last && !harmless && !isDismissed(last, nowUs) ? last : undefined;
   const fromUs = (harmless ?? crash)?.fromUs;
   const obstacle = state.mutex?.obstacle;
