@@ -9,11 +9,10 @@ import { startSimulated } from '../../helpers/browser/simulated.ts';
 let lab;
 let browser;
 let page;
-let errors;
+let errors = [];
+const earlierErrors = [];
 beforeAll(async () => {
   [lab, browser] = await Promise.all([startSimulated({}, 5), startChromium()]);
-  ({ page, errors } = await openPage(browser, { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' }));
-  page.setDefaultTimeout(60_000);
 });
 afterAll(async () => {
   await browser?.close();
@@ -25,14 +24,17 @@ const button = (name) => page.getByRole('button', { name, exact: true });
 const verdict = () => page.locator('.lesson .verdict');
 const goTo = (fragment) => page.evaluate(`location.hash = '${fragment}'`);
 
-/** A simulation loads code in advance. Leaving the page sooner would abort those requests, which counts as an error. */
-async function leavePage() {
-  await page.waitForLoadState('networkidle');
-  await page.goto('about:blank');
+/** A page may load code at any time. Navigating away would abort those requests, which counts as an error. */
+async function openInNewPage(url) {
+  earlierErrors.push(...errors);
+  await page?.close();
+  ({ page, errors } = await openPage(browser, { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' }));
+  page.setDefaultTimeout(60_000);
+  await page.goto(url);
 }
 
 it('opens the URL of a story for a viewer without the token on a simulated cluster, and then returns', async () => {
-  await page.goto(`${lab.url.replace(/#.*/, '')}#view=room&story=worst`);
+  await openInNewPage(`${lab.url.replace(/#.*/, '')}#view=room&story=worst`);
   await button('13 to 24').click();
   await said('Rule 2.');
   await expect.poll(() => page.url()).toContain('lesson=worst');
@@ -42,14 +44,12 @@ it('opens the URL of a story for a viewer without the token on a simulated clust
 });
 
 it('says if a lesson is unknown', async () => {
-  await leavePage();
-  await page.goto(`${lab.url}&lesson=cellar`);
+  await openInNewPage(`${lab.url}&lesson=cellar`);
   await said('There is no lesson named “cellar”');
 });
 
 it('leaves an operator’s cluster alone and returns to it, and shows the answer only after the prediction', async () => {
-  await leavePage();
-  await page.goto(lab.url);
+  await openInNewPage(lab.url);
   await page.locator('.line.live').waitFor();
   await button('Elections').click();
   await page.keyboard.press('q');
@@ -90,8 +90,7 @@ it('keeps the algorithm of a run in the URL of a story, moves the focus, and end
     instead: { election: 'chang-roberts' },
     edits: [],
   });
-  await leavePage();
-  await page.goto(`${lab.url.replace(/#.*/, '')}#run=${run}&view=room&story=worst`);
+  await openInNewPage(`${lab.url.replace(/#.*/, '')}#run=${run}&view=room&story=worst`);
   await said('the worst case for Chang and Roberts');
   await button('13 to 24').focus();
   await page.keyboard.press('Enter');
@@ -126,4 +125,4 @@ it('shows nothing but the lesson, and returns to the earlier run if a view is ch
   await expect.poll(() => nodes.count()).toBe(2);
 });
 
-it('logs no errors', () => expect(errors, errors.join('\n')).toEqual([]));
+it('logs no errors', () => expect([...earlierErrors, ...errors].join('\n')).toBe(''));
