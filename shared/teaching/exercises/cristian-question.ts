@@ -342,11 +342,16 @@ function formatChoice(
 }
 
 function formatArithmetic(
-  { chosen: { client, offset, roundTrip, serverUs }, newUs, accuracy }: Outcome,
-  { minDelays, isPlain, hasServerTime }: GivenTimes,
+  outcome: Outcome,
+  question: GivenTimes,
   time: (us: number) => string,
 ): readonly WorkingLine[] {
-  const units = unitsOf({ isPlain });
+  const { chosen, newUs, accuracy } = outcome;
+  const { client, offset, roundTrip, serverUs } = chosen;
+  const { minDelays, hasServerTime } = question;
+  const units = unitsOf(question);
+  const adjustmentUs = adjustmentOf(question, outcome);
+  const adjustment = adjustmentUs === null ? '' : units.signed(adjustmentUs);
   const halfTrip = `${units.operand(roundTrip)} / 2`;
   const bound = `±${units.operand(accuracy)}`;
   const difference = client && `T1 - T0 = ${time(client.receivedUs)} - ${time(client.sentUs)} = `;
@@ -364,11 +369,8 @@ function formatArithmetic(
     request !== reply && ['minimum', `Treq = ${there} for the request, Trep = ${back} for the reply`],
     hasServerTime && ['new time', `${estimate} = ${time(newUs)}`],
     hasServerTime &&
-      client && [
-        'adjustment',
-        `new time - T1 = ${time(newUs)} - ${time(client.receivedUs)} = ${units.signed(newUs - client.receivedUs)}`,
-      ],
-    offset !== undefined && ['adjustment', `-offset = -(${units.signed(offset)}) = ${units.signed(0 - offset)}`],
+      client && ['adjustment', `new time - T1 = ${time(newUs)} - ${time(client.receivedUs)} = ${adjustment}`],
+    offset !== undefined && ['adjustment', `-offset = -(${units.signed(offset)}) = ${adjustment}`],
     ['accuracy', `${minDelays === undefined ? `±RTT / 2 = ±${halfTrip}` : error} = ${bound}`],
     minDelays && request === reply && ['without Tmin', `±RTT / 2 = ±${units.operand(accuracy + request)}`],
   ].filter((row) => Array.isArray(row));
