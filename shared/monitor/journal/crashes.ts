@@ -31,6 +31,8 @@ interface Followed {
   steps: readonly LockStep[];
   /** It gets its number when it affects the lock. */
   id?: number;
+  /** When it got that number. */
+  affectedUs?: number;
   /** The lock goes on. Unless it has recovered, it may still need the member, as when a GRANT goes there. */
   isOver?: boolean;
   interruptedUs?: number;
@@ -128,8 +130,13 @@ export class CrashExtractor implements Extractor {
       this.#add(crash, { kind: 'undelivered', atUs, node: token.from, to: node, message: 'TOKEN' });
     if (hasCoordinator && phase === 'wanted' && leader !== undefined && isGranted)
       this.#add(crash, { kind: 'undelivered', atUs, node: leader, to: node, message: 'GRANT' });
-    if (phase !== 'idle' || hadToken || role === 'coordinator') crash.id ??= this.#past.nextEpisodeId();
+    if (phase !== 'idle' || hadToken || role === 'coordinator') this.#affect(crash, atUs);
     this.#put(crash);
+  }
+
+  #affect(crash: Followed, atUs: number): void {
+    crash.id ??= this.#past.nextEpisodeId();
+    crash.affectedUs ??= atUs;
   }
 
   #follow(crash: Followed, event: HistoryEvent): void {
@@ -150,16 +157,18 @@ export class CrashExtractor implements Extractor {
     else if (recovery !== undefined && this.#isRecoveryOf(crash, recovery)) this.#add(crash, recovery);
   }
 
-  /** A start is reported late, so it can belong to an episode that has ended. */
+  /** A start is reported late, so it can belong to an episode that has ended, or precede what seemed to need it. */
   #addRestart(crash: Followed, step: LockStep): void {
     const owner = step.atUs < crash.head.fromUs ? (crash.before ?? crash) : crash;
-    if (owner === crash && crash.id !== undefined && !crash.isOver) {
+    const wasBackInTime = step.atUs < (crash.affectedUs ?? 0);
+    crash.steps = crash.steps.filter(({ kind, atUs }) => kind !== 'waited' || atUs <= step.atUs);
+    if (owner === crash && crash.id !== undefined && !crash.isOver && !wasBackInTime) {
       this.#add(crash, step);
       return;
     }
     if (step.atUs <= toUsOf(owner)) owner.steps = selectSteps([...owner.steps, step]);
     this.#crashes.delete(crash.head.node);
-    for (const ended of new Set([owner, crash])) this.#put(ended);
+    for (const ended of new Set([owner, crash])) this.#put(ended, ended === crash && wasBackInTime);
   }
 
   /** On a busy machine the console can lose the connection to a member that is still running. */
@@ -218,7 +227,7 @@ export class CrashExtractor implements Extractor {
     const name = this.#nameOf(node);
     // Of a user's program, it is only known that nobody enters.
     const isStuck = obstacle !== null && locks[algorithm].explanation === undefined && crash.before === undefined;
-    if (isStuck || absentNodesOf(obstacle).includes(name)) crash.id ??= this.#past.nextEpisodeId();
+    if (isStuck || absentNodesOf(obstacle).includes(name)) this.#affect(crash, atUs);
     if (obstacle?.until !== 'restart' || obstacle.state !== 'down') return;
     const blocked = waitsBehind(waits, name);
     const earlier = crash.steps.find((step) => step.kind === 'waited');
@@ -230,7 +239,10 @@ export class CrashExtractor implements Extractor {
   #add(crash: Followed, step?: LockStep): void {
     // A lock skips a member for as long as that is down.
     if (step?.kind === 'skipped' && crash.id === undefined && crash.head.how === 'still-down') return;
-    if (step !== undefined) Object.assign(crash, { id: crash.id ?? this.#past.nextEpisodeId(), isOver: false });
+    if (step !== undefined) {
+      this.#affect(crash, step.atUs);
+      crash.isOver = false;
+    }
     const added = step !== undefined && (crash.steps.length < maxSteps || step.kind === 'restarted') ? [step] : [];
     const { fromUs, how } = crash.head;
     const entries = this.#entries.filter(({ atUs }) => atUs > fromUs || (atUs === fromUs && how !== 'still-down'));

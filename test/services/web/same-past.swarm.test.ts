@@ -80,6 +80,9 @@ const faults = {
   },
 };
 
+/** A lock that members request only when they are told to. */
+const onRequest = { algorithm: 'ricart-agrawala', workload: { ...homeScenario.mutex.workload, think: 'off' } };
+
 function createCluster(seed, members, lock = {}) {
   const nodes = clusterOf(members).map(({ offsetMs, driftPpm, id, name, role }) => ({
     id,
@@ -294,7 +297,7 @@ it('a leader has no bar for the time of which the console lost its events', () =
 });
 
 it('a late page has the timestamps of requests that have waited for more than a minute', () => {
-  const cluster = createCluster(1, 4, { algorithm: 'ricart-agrawala', think: 'off' });
+  const cluster = createCluster(1, 4, onRequest);
   const watcher = openPage(cluster.run(0.2));
   cluster.after(3, () => cluster.kill(4));
   for (const id of [3, 2, 1]) cluster.after(8 - id, () => deliverRequest(cluster.sim, { verb: 'enter' }, id));
@@ -303,4 +306,17 @@ it('a late page has the timestamps of requests that have waited for more than a 
   const timestampsOn = ({ store }) => [3, 2, 1].map((id) => store.lanes.at(id, 'wanted', atUs - 1e6).timestamp);
   expect(timestampsOn(late)).toEqual(timestampsOn(watcher));
   expect(timestampsOn(late)).toEqual([0, 1, 2].map(() => expect.any(Number)));
+});
+
+it.each([
+  ['long before', 3.45, ['mit']],
+  ['just before', 3.949, []],
+  ['just after', 3.951, []],
+])('a start that is reported late: a request %s it is listed only if it waited', (_when, at, expected) => {
+  const cluster = createCluster(1, 4, onRequest);
+  cluster.after(3, () => faults.kill(cluster, 1, 0.95));
+  cluster.after(at, () => deliverRequest(cluster.sim, { verb: 'enter' }, 2));
+  compareRecording(cluster.run(10), [], false);
+  const steps = cluster.monitor.journal.episodes.flatMap((episode) => episode.steps ?? []);
+  expect(steps.flatMap(({ waits = [] }) => waits.map(({ node }) => node))).toEqual(expected);
 });
