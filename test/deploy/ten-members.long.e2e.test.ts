@@ -1,4 +1,4 @@
-/** Ten members and the lab sheet's clusters start, stop and start again with the commands of docs/deploy/docker.md. */
+/** Ten members and the lab sheet's clusters start, stop and start again with the commands of the manual. */
 import { execFile } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,7 @@ import { cleanEnvironment, eventually, freePorts, json } from '../helpers/e2e/cl
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
-const manual = read('docs/deploy/docker.md');
+const manual = read('docs/deploy/docker.md') + read('docs/1-watch-a-cluster.md');
 
 // The folder stands for the clone, whose own .env must stay as it is.
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-ten-'));
