@@ -4,6 +4,7 @@ import { isSilent } from '../../core/node-state.ts';
 import type { NodeId } from '../../core/protocol.ts';
 import type { TrueTime } from '../../core/time.ts';
 import { stateOf } from '../../runtime/cluster-state.ts';
+import { suspends } from '../../runtime/faults/overlap.ts';
 import { type EventOf, type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
 import { type Change, givenUsOf } from '../facts/episodes.ts';
 import { type CommandNote, type ConsoleEvent, type ConsoleEventOf, toRecord } from '../facts/records.ts';
@@ -137,11 +138,21 @@ export class ChangeExtractor implements Extractor {
     return this.#past.journal.changes.findLast(({ kind, nodes }) => stateKinds.includes(kind) && nodes.includes(node));
   }
 
-  /** A pause with a duration has ended at its planned time, if this is the node's first report since. */
+  /**
+   * A pause with a duration has ended at its planned time, if this is the node's first report since. Of
+   * pauses that overlap, the last to end counts.
+   */
   #dateReturn(event: HistoryEvent): HistoryEvent {
-    const command = this.#lastChangeOf(event.node)?.commands?.[0];
-    if (command?.lasts === undefined) return event;
-    const endUs = (givenUsOf(command) + command.lasts) as TrueTime;
+    const { changes } = this.#past.journal;
+    const silence = this.#lastChangeOf(event.node);
+    const first = silence?.commands?.[0];
+    if (silence === undefined || first === undefined) return event;
+    const further = changes
+      .slice(changes.lastIndexOf(silence))
+      .flatMap(({ commands = [] }) => commands)
+      .filter((command) => suspends(command) && command.nodes.includes(event.node));
+    const endsUs = [first, ...further].map((one) => givenUsOf(one) + (one.lasts ?? Number.POSITIVE_INFINITY));
+    const endUs = Math.max(...endsUs) as TrueTime;
     return endUs <= event.trueUs && event.trueUs - endUs <= reportUs ? { ...event, trueUs: endUs } : event;
   }
 

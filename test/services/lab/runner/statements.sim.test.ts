@@ -64,6 +64,8 @@ describe('the lines', () => {
     ['2s pause a --for 5s, 3s restart a', []],
     ['2s pause a --for 1s, 2.5s pause a', []],
     ['2s stall a 5s, 3s stall a 1s', ['7.000 s  a resumed']],
+    ['2s stall a 1s, 2.1s stall a 1s', ['3.100 s  a resumed']],
+    ['2s pause a --for 1s, 2.5s pause a, 3.1s resume a', []],
     ['2s stall a 5s, 3s pause a --for 1s', ['7.000 s  a resumed']],
     ['2s stall a 2s, 3s pause a --for 2s', ['5.000 s  a resumed']],
     ['2s partition a/b --for 5s, 3s heal', []],
