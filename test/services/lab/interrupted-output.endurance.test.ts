@@ -1,4 +1,4 @@
-/** After a signal, a command's output file is unchanged or complete, and no other file remains. */
+/** After a signal, a command's output file is unchanged or complete, and no temporary file remains. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -97,6 +97,6 @@ describe.skipIf(process.platform === 'win32')('a signal', () => {
 
   it.each(['--jsonl', '--svg'])('lets export %s finish writing its file', async (format) => {
     const { code, files, whole } = await interruptExport(format, interruptBefore('fs', 'fchmodSync'));
-    expect([code, files]).toEqual([0, { to: whole }]);
+    expect([code, files]).toEqual([0, { to: whole, 'to-old': `${whole}old` }]);
   });
 });

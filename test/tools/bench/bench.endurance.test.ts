@@ -50,7 +50,7 @@ test('failover is measured for each mode, settings and fault', { timeout: 180_00
 
 test.each([
   ['cores --quick --runs 1', ['mutants', 'compare', 'simulate'], ['all cores', 'one core']],
-  ['memory --seconds 6', ['run', 'run --history', 'replay'], ['6 s', '60 s']],
+  ['memory --seconds 6', ['run', 'run --history', 'replay', 'export --report'], ['6 s', '60 s']],
 ])('bench %s measures a checkout', { timeout: 300_000 }, async (line, commands, variants) => {
   const { code, out, err } = await runBench([...line.split(' '), '--checkout', '.', '--json']);
   expect([code, err]).toEqual([0, '']);
