@@ -63,7 +63,7 @@ export function summarise(grade: Grade, plan: CheckPlan, program: Program | unde
     score: whyNoMark === undefined ? { share: score / (maxScore || 1) } : { whyNoMark },
     report: formatTextReport(report),
     row: formatCsvRow(grade, plan.firstSeed),
-    line: printable(`${score}/${maxScore}  ${name}  ${note}`.trimEnd()),
+    line: printable(`${whyNoMark === undefined ? score : '?'}/${maxScore}  ${name}  ${note}`.trimEnd()),
     json: {
       submission: name,
       score,
