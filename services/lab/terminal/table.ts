@@ -43,7 +43,7 @@ const columns: readonly Column[] = [
   { title: 'status', cell: statusCellOf },
   { title: 'follows', cell: ({ name, leader }) => (leader === name ? 'itself' : (leader ?? '-')) },
   { title: 'error', cell: ({ clock }) => formatOptional(clock.errorUs, describeSigned) },
-  { title: 'offset', cell: ({ clock }) => formatOptional(clock.offsetFromLeaderUs, describeSigned) },
+  { title: 'estimate', cell: ({ clock }) => formatOptional(clock.offsetFromLeaderUs, describeSigned) },
   { title: 'bound', cell: ({ clock }) => formatOptional(clock.boundUs, describeBound) },
   {
     title: 'drift',
@@ -52,7 +52,7 @@ const columns: readonly Column[] = [
   },
 ];
 
-const tableKey = 'error: clock - true time. offset: clock - leader, as the node estimates it.';
+const tableKey = 'error: clock - true time. estimate: clock - leader, as far as the node knows.';
 
 /** A leader's offset is zero, so its row does not show why it is catching up. */
 const explainLeaders = (state: StateView): readonly string[] =>

@@ -62,7 +62,6 @@ function describeNodes({ kind, nodes, commands }: Change, subject: string): stri
   if (kind === 'started' && nodes.length > 1) return 'The cluster started';
   if (commands?.[0]?.verb === 'stall') return `${were} stalled`;
   if (kind === 'paused') return `${were} paused`;
-  if (kind === 'stalled') return `${subject} did not run`;
   return `${subject} ${kind === 'unreachable' ? 'became unreachable' : kind}`;
 }
 
@@ -79,6 +78,7 @@ function describeCommands({ commands = [], nodes }: Change, nameOf: NameOf): str
 
 function describeCommand({ verb, args, lasts }: CommandNote): string {
   const [node, factor] = args;
+  if (verb === 'calm') return 'All faults were undone';
   if (verb === 'switch') return `The command “switch ${args.join(' ')}” was given, but no node switched`;
   if (verb !== 'slow') return `The command “${[verb, ...args].join(' ')}” was given`;
   return factor === '1'

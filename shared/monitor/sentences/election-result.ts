@@ -42,7 +42,7 @@ export function describeResult<Node>(
   else clauses.push(`${messages} sent, ${formatCount(delivered)} delivered`);
   const others = formatAll(rivals.map(nameOf));
   if (rivals.length > 0)
-    clauses.push(isPartitioned ? `${others} still led across the partition` : `${others} still led`);
+    clauses.push(isPartitioned ? `${others} still led on another side of the partition` : `${others} still led`);
   else if (isPartitioned) clauses.push('the network was partitioned');
   return clauses.join('; ');
 }

@@ -138,7 +138,7 @@ export function checkSummary(lines, { scenario, history }, pauses) {
           Number(sent) <= countOf('message.sent') && Number(delivered) <= countOf('message.received'),
       ],
       [
-        /^(?:at least two of )?(.*) (?:still led(?: across the partition)?|led at the same time(?: for .+)?)$/,
+        /^(?:at least two of )?(.*) (?:still led(?: on another side of the partition)?|led at the same time(?: for .+)?)$/,
         (names) => idsOf(names).every(hasLed),
       ],
       [

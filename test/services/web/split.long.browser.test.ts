@@ -54,7 +54,7 @@ it('gives the reason if an election used more or fewer messages than theory allo
   await show('Elections');
   await page.locator('.part-status.bad').getByText('tapmi and master are leaders at the same time.').waitFor();
   await page
-    .getByText(/The formula does not apply because [A-Z]+ from \w+ to \w+ was dropped on a cut link\./)
+    .getByText(/The textbook’s count does not apply because [A-Z]+ from \w+ to \w+ was dropped on a cut link\./)
     .waitFor();
 });
 

@@ -20,14 +20,14 @@ Examples:
 
 const legend = `
 The table:
-  *        marks each node that believes that it leads
-  follows  the leader that the node has accepted
-  error    the node's clock minus true time; the node itself cannot know this
-  offset   the node's clock minus the leader's, as the node estimates it;
-           positive: the node is ahead. --json has the opposite sign
-  bound    the maximum error of that estimate
-  drift    how much too fast the hardware clock runs, in parts per million
-  spread   the largest difference between the clocks of two members`;
+  *         marks each node that believes that it leads
+  follows   the leader that the node has accepted
+  error     the node's clock minus true time; the node itself cannot know this
+  estimate  the node's clock minus the leader's, as far as the node knows;
+            positive: the node is ahead. --json has the opposite sign
+  bound     the maximum error of that estimate
+  drift     how much too fast the hardware clock runs, in parts per million
+  spread    the largest difference between the clocks of two members`;
 
 interface Flags extends LiveFlags {
   readonly watch?: boolean;

@@ -45,8 +45,10 @@ export function labelChange(change: Change, nameOf: NameOf): string | undefined 
       return labelClockFault(change, nameOf);
     case 'switched':
       return labelSwitch(change);
-    case 'command':
-      return change.commands?.[0]?.verb;
+    case 'command': {
+      const verb = change.commands?.[0]?.verb;
+      return verb === 'calm' ? 'undo all' : verb;
+    }
     default:
       return describeChange(change, nameOf);
   }

@@ -78,7 +78,9 @@ function Counts({ state }: { readonly state: StateView }) {
   const hasTheory = last.algorithm !== 'program' && !(isViolated && cause);
   const starters = last.initiators.length > 4 ? `${last.initiators.length} nodes` : formatAll(last.initiators);
   const sentence =
-    isViolated && cause ? `The formula does not apply because ${cause.description}.` : `Started by ${starters}.`;
+    isViolated && cause
+      ? `The textbook’s count does not apply because ${cause.description}.`
+      : `Started by ${starters}.`;
   const delivered = `${formatCount(last.delivered)} ${last.delivered === 1 ? 'message' : 'messages'} delivered`;
   return (
     <Picture

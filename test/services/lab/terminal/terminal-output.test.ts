@@ -93,7 +93,7 @@ it('the table has a line per node, marks the leader, and shows a dash for unknow
   expect(formatStatusTable(state({ nodes: [node('kmc', down), node('master')] }), plain)).toEqual([
     '  leader master (term 1)   spread 2.5 ms (members only)',
     '',
-    '  node    status   follows     error    offset     bound    drift',
+    '  node    status   follows     error  estimate     bound    drift',
     '  kmc     down     -               -         -         -        -',
     '* master  in sync  itself   +1.25 ms  +1.20 ms  ±0.85 ms  +80 ppm',
     '',

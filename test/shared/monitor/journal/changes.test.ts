@@ -265,7 +265,7 @@ it('has one change for the pause of a stalled node', () => {
 
 it('has a pause of the whole cluster and its console, which only the nodes can report', () => {
   const stalls = [1, 2, 3].map((node) => [25, node, 'heartbeat.stalled', { gap: 20e6 }]);
-  expect(sentencesOf(stalls)).toEqual(['5 a, b and c did not run for 20 s']);
+  expect(sentencesOf(stalls)).toEqual(['5 a, b and c stalled for 20 s']);
 });
 
 it('does not take a silence after the end of a short pause for the effect of that pause', () => {

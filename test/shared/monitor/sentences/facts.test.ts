@@ -75,7 +75,7 @@ const table = [
   ['election-result', 'r won; only partly recorded; p still led', { ...result, isPartial: true, rivals: [1] }],
   [
     'election-result',
-    'r won in 120 ms; 20 messages delivered; p still led across the partition',
+    'r won in 120 ms; 20 messages delivered; p still led on another side of the partition',
     { ...result, rivals: [1], isPartitioned: true },
   ],
   [
