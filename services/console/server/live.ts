@@ -390,8 +390,9 @@ export function serveLive({
     const update = blocks.length === 0 && socket.bufferedAmount <= slowBytes && journal?.next(monitor.journal);
     if (update) {
       const { curve, episodeIds, run } = update;
-      const key = `journal ${curve.samples.length} ${curve.samples.at(-1)?.atUs} ${curve.closeUps?.length} ${episodeIds} ${run?.id}`;
-      if (curve.samples.length > 0 || episodeIds !== undefined || run !== undefined)
+      const closeUpsUs = curve.closeUps?.map(({ fromUs }) => fromUs);
+      const key = `journal ${curve.samples.length} ${curve.samples.at(-1)?.atUs} ${closeUpsUs} ${episodeIds} ${run?.id}`;
+      if (curve.samples.length > 0 || (closeUpsUs ?? episodeIds ?? run) !== undefined)
         viewer.unsent.push(encodeShared(key, () => ({ type: 'journal', ...update, episodes: [], changes: [] })));
       blocks.push(...blocksOf(update));
     }

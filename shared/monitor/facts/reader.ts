@@ -1,6 +1,5 @@
 /** Remembers what one viewer has received of a journal. */
 
-import type { JournalEntry } from './episodes.ts';
 import type { Journal, JournalUpdate, LiveRun } from './journal.ts';
 
 export class JournalReader {
@@ -14,15 +13,13 @@ export class JournalReader {
     const { intervalUs, samples: allSamples, closeUps = [] } = journal.curve;
     const samples = allSamples.slice(allSamples.findLastIndex(({ atUs }) => atUs <= this.#sampledUs) + 1);
     this.#sampledUs = samples.at(-1)?.atUs ?? this.#sampledUs;
-    // A close-up goes with the next samples.
-    const unsent = samples.length === 0 ? [] : closeUps.filter((one) => !this.#sent.has(one));
-    for (const closeUp of unsent) this.#sent.add(closeUp);
+    const unsent = this.#takeUnsent(closeUps);
     const index = this.#takeIndex(journal);
     const episodes = this.#takeUnsent(journal.episodes);
     const changes = this.#takeUnsent(journal.changes);
     const run = journal.run === this.#run ? undefined : journal.run;
     this.#run = journal.run;
-    if (!index && !run && samples.length + episodes.length + changes.length === 0) return undefined;
+    if (!index && !run && samples.length + unsent.length + episodes.length + changes.length === 0) return undefined;
     return {
       ...index,
       ...(run && { run }),
@@ -40,7 +37,7 @@ export class JournalReader {
     return { episodeIds, droppedEpisodes };
   }
 
-  #takeUnsent<E extends JournalEntry>(entries: readonly E[]): readonly E[] {
+  #takeUnsent<E extends object>(entries: readonly E[]): readonly E[] {
     // An unchanged list needs no search.
     if (this.#sent.has(entries)) return [];
     const unsent = entries.filter((entry) => !this.#sent.has(entry));

@@ -54,3 +54,11 @@ it('after a restart of the console, a new episode names its cause by the number 
   expect(stored.changes.at(-1)).toEqual({ ...crash, id: 3 });
   expect(stored.lastAt('election').cause).toEqual(stored.changes.at(-1));
 });
+
+it('a copy gets a close-up once, without waiting for the next sample', () => {
+  const [journal, reader] = [new Journal(), new JournalReader()];
+  const closeUp = { fromUs: 1, setup: { clock: 'berkeley' }, limits: { periodUs: 5e6 } };
+  journal.putCloseUp(closeUp);
+  expect(reader.next(journal).curve.closeUps).toEqual([closeUp]);
+  expect(reader.next(journal)).toBeUndefined();
+});
