@@ -24,7 +24,6 @@ const button = (name) => page.getByRole('button', { name, exact: true });
 const verdict = () => page.locator('.lesson .verdict');
 const goTo = (fragment) => page.evaluate(`location.hash = '${fragment}'`);
 
-/** A page may load code at any time. Navigating away would abort those requests, which counts as an error. */
 async function openInNewPage(url) {
   earlierErrors.push(...errors);
   await page?.close();
