@@ -89,8 +89,9 @@ describe.runIf(hasPython)('a class', () => {
       [`${ana}/bully.py`]: wrong,
       'Bea_2_assignsubmission_file/bully.py': right,
     });
-    const { code, err, filled } = await grade();
+    const { code, out, err, filled } = await grade(['--csv', 'scores.csv']);
     expect([code, filled]).toEqual([1, moodle('', 10)]);
+    expect(out + err).toMatch(/\?\/3 {2}Ana/);
     expect(err).toMatch(/Ana.* gets no mark.*bully\.py may be for another task.*ring\.py/);
   });
 

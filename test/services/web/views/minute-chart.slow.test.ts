@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { layOutChart } from '../../../../services/web/components/clock-chart/chart-layout.ts';
+import { labelChange } from '../../../../services/web/components/clock-chart/mark-labels.ts';
 import { describeBound, describeSpread } from '../../../../services/web/components/clock-chart/spread-sentences.ts';
 import { partStatusOf } from '../../../../services/web/components/part-view/part-status.ts';
 import { lastMinuteOf, measureSpread, offsetRangeOf } from '../../../../services/web/data/analysis/last-minute.ts';
@@ -114,6 +115,10 @@ it('marks a start that came before the first sample', () => {
   const { store, minute } = run(20)(20);
   const late = { ...store, curves: { between: (_, toUs) => store.curves.between(5e6, toUs) } };
   expect(lastMinuteOf(late, minute.toUs).fromUs).toBeLessThan(store.journal.changes[0].fromUs);
+});
+
+it('labels the command calm as its button does', () => {
+  expect(labelChange({ kind: 'command', commands: [{ verb: 'calm' }] }, String)).toBe('undo all');
 });
 
 it('labels each command, and no label covers another', () => {

@@ -249,6 +249,12 @@ it('gives a command that is reported when it is done the time of its effect', ()
   expect(sentencesOf([silence, given(7, 3, 'pause', undefined, { isDone: true })])).toEqual(['5 c was paused']);
 });
 
+it('names the command calm as its button does', () => {
+  expect(sentencesOf([given(5, 1, 'calm', 1, { args: [], nodes: [] }), result(5.1, 1, 1)])).toEqual([
+    '5 All faults were undone',
+  ]);
+});
+
 it('says that a stalled node was stalled, although the console only finds it unreachable', () => {
   const lines = [given(5, 3, 'stall', 1, { lasts: 4e6 }), [5.05, 3, 'node.silent', { state: 'unreachable' }]];
   expect(sentencesOf([...lines, [9.06, 3, 'node.heard'], result(9.06, 3, 1)])).toEqual([
