@@ -92,6 +92,7 @@ describe.runIf(hasPython)('a class', () => {
     const { code, out, err, filled } = await grade(['--csv', 'scores.csv']);
     expect([code, filled]).toEqual([1, moodle('', 10)]);
     expect(out + err).toMatch(/\?\/3 {2}Ana/);
+    expect(out + err).toMatch(/3\/3 {2}Bea/);
     expect(err).toMatch(/Ana.* gets no mark.*bully\.py may be for another task.*ring\.py/);
   });
 
