@@ -2,7 +2,7 @@
  * The version of Lockstep, as recorded in saved runs and histories. A browser cannot read package.json, so this is a
  * copy, and a test keeps the two equal.
  */
-export const release = '0.16.0';
+export const release = '0.17.0';
 
 /** Says why a client cannot use a console of this release, if it cannot. A console before 0.15.0 names no release. */
 export function describeOtherRelease(consoleRelease: string | undefined): string | undefined {
