@@ -10,20 +10,17 @@ import { formatOffset } from '../../../../shared/monitor/sentences/format.ts';
 import { rowHeight, spreadOut, widthOf } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
 import type { NodeLabels } from '../../../../shared/monitor/steps/story.ts';
 import type { ClockLimits } from '../../../../shared/runtime/clock-limits.ts';
-import {
-  type Curve,
-  type CurvePoint,
-  type LastMinute,
-  offsetRangeOf,
-  type Range,
-} from '../../data/analysis/last-minute.ts';
+import type { Curve, CurvePoint, LastMinute } from '../../data/analysis/last-minute.ts';
 import type { Size } from '../widgets/use-size.ts';
 import { labelChange } from './mark-labels.ts';
+import { offsetRangeOf, type Range } from './offset-range.ts';
 
 /** A mark whose label finds no place in this many rows keeps its tooltip. */
 const maxMarkRows = 4;
 /** Two labels of lines that leave the plot need this distance. */
 const beyondWidth = 240;
+/** From the end of a line to its name. */
+const nameGap = 12;
 /** A line passes this close to each of its samples. */
 const tolerance = 0.2;
 
@@ -38,14 +35,19 @@ export interface ClockLine {
   readonly isDevice: boolean;
   /** The corners of each piece. They can be above or below the plot. */
   readonly pieces: readonly (readonly Point[])[];
-  /** The height of the line's end, and of the name beside it. If not all names fit, some lines have none. */
-  readonly endY: number;
-  readonly nameY: number | undefined;
+  /** Where the line ends, or the nearest point of the plot. */
+  readonly end: Point;
+  /** Whether it ends before the present, because its node is down. */
+  readonly hasEnded: boolean;
+  /** Where the name begins. If not all names fit, some lines have none. */
+  readonly nameAt: Point | undefined;
 }
 
 export interface Mark {
   readonly id: number;
   readonly x: number;
+  /** The top of its line. */
+  readonly y: number;
   readonly tooltip: string;
   readonly label: Label | undefined;
 }
@@ -53,6 +55,7 @@ export interface Mark {
 export interface ChartLayout {
   readonly plot: { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };
   readonly xOf: (atUs: number) => number;
+  readonly range: Range;
   readonly offsetTicks: readonly Label[];
   readonly timeTicks: readonly Label[];
   readonly lines: readonly ClockLine[];
@@ -84,16 +87,13 @@ function cornersOf(points: readonly Point[]): readonly Point[] {
   return corners;
 }
 
-/** The ends are rounded, so that the axis seldom changes. Its ticks differ also if all are seconds from zero. */
-function offsetAxisOf(range: Range, height: number): Range & { ticks: readonly { us: number; text: string }[] } {
-  const stepUs = niceStep((range.highUs - range.lowUs) / (height < 300 ? 5 : 8));
-  const unitUs = stepUs / 2;
-  const lowUs = unitUs * Math.floor(range.lowUs / unitUs);
-  const highUs = unitUs * Math.ceil(range.highUs / unitUs);
+/** The ticks differ also if all are seconds from zero. */
+function offsetTicksOf({ lowUs, highUs }: Range, height: number): readonly { us: number; text: string }[] {
+  const stepUs = niceStep((highUs - lowUs) / (height < 300 ? 5 : 8));
   const { signed } = formatterFor(stepUs, Math.max(-lowUs, highUs) < 1e6 ? 'ms' : 's');
   const first = Math.ceil(lowUs / stepUs);
   const ticksUs = Array.from({ length: Math.floor(highUs / stepUs) - first + 1 }, (_, i) => (first + i) * stepUs);
-  return { lowUs, highUs, ticks: ticksUs.map((us) => ({ us, text: us === 0 ? '0' : signed(us) })) };
+  return ticksUs.map((us) => ({ us, text: us === 0 ? '0' : signed(us) }));
 }
 
 interface Flag {
@@ -105,7 +105,7 @@ interface Flag {
 
 /**
  * A label stands to the right of its mark, like a flag. The newest gets the lowest row, and an older one that would
- * touch it stands above it. A mark passes behind a label only if the rows are used up.
+ * touch it stands above it.
  */
 function stackLabels(labels: readonly Omit<Label, 'y'>[], width: number): readonly Flag[] {
   const flags: Flag[] = [];
@@ -120,16 +120,47 @@ function stackLabels(labels: readonly Omit<Label, 'y'>[], width: number): readon
   return flags.reverse();
 }
 
-/** `changes` are the journal's, oldest first. */
+interface LineEnd extends Point {
+  readonly name: string;
+  /** The name of a line with a higher rank stands higher. */
+  readonly rank: number;
+}
+
+/** Each name stands to the right of its line's end. Names that could touch form a column, in which each has a row. */
+function placeNames(ends: readonly LineEnd[], top: number, bottom: number): ReadonlyMap<LineEnd, Point> {
+  const columns: LineEnd[][] = [];
+  for (const end of ends.toSorted((a, b) => a.x - b.x)) {
+    const column = columns.at(-1);
+    if (column?.some(({ x, name }) => end.x < x + nameGap + widthOf([name]))) column.push(end);
+    else columns.push([end]);
+  }
+  return new Map(
+    columns.flatMap((column) => {
+      const stride = Math.ceil((column.length * rowHeight) / (bottom - top + rowHeight));
+      const named = column.toSorted((a, b) => b.rank - a.rank).filter((_, i) => i % stride === 0);
+      const ys = spreadOut(
+        named.map(({ y }) => y).sort((a, b) => a - b),
+        top,
+        bottom,
+      );
+      return named.map((end, i) => [end, { x: end.x + nameGap, y: ys[i] as number }] as const);
+    }),
+  );
+}
+
+/** `changes` are the journal's, oldest first. `shown` is the range of the layout before. */
 export function layOutChart(
   minute: LastMinute,
   limits: ClockLimits,
   changes: readonly Change[],
   { nodes, nameOf }: NodeLabels,
   { width, height }: Size,
+  shown?: Range,
 ): ChartLayout {
   const { fromUs, toUs } = minute;
-  const { lowUs, highUs, ticks } = offsetAxisOf(offsetRangeOf(minute, limits), height);
+  const range = offsetRangeOf(minute, limits, shown);
+  const { lowUs, highUs } = range;
+  const ticks = offsetTicksOf(range, height);
   const clocks = nodes.flatMap((node) =>
     minute.curves.filter(({ id }) => id === node.id).map((c) => ({ ...node, ...c })),
   );
@@ -148,38 +179,40 @@ export function layOutChart(
   const top = rows * rowHeight + 6;
   const bottom = height - rowHeight - 12;
   const yOf = (us: number): number => bottom - ((bottom - top) * (us - lowUs)) / (highUs - lowUs);
-  const marks = marked.map(({ change, text, x }, i): Mark => {
-    const place = places[i] as Flag;
-    const label = place.row >= 0 ? { text, x: place.x, y: (rows - place.row - 0.5) * rowHeight } : undefined;
-    return { id: change.id, x, tooltip: describeChangeInFull(change, nameOf), label };
+  const labels = marked.map(({ text }, i): Label | undefined => {
+    const { x, row } = places[i] as Flag;
+    return row >= 0 ? { text, x, y: (rows - row - 0.5) * rowHeight } : undefined;
+  });
+  const marks = marked.map(({ change, x }, i): Mark => {
+    const label = labels[i];
+    // At the right edge, or if the rows are used up, a label can be in the line's way. The line then begins below it.
+    const inTheWay = labels.flatMap((one) => (one && one.x - 2 <= x && x <= one.x + widthOf([one.text]) ? one : []));
+    const y = Math.max(label === undefined ? top : label.y - 5, ...inTheWay.map((one) => one.y + rowHeight / 2));
+    return { id: change.id, x, y, tooltip: describeChangeInFull(change, nameOf), label };
   });
 
-  /** `sign` is 1 for the upper edge, and -1 for the lower. Clocks that come back close together share a label. */
+  /** `sign` is 1 for the upper edge, and -1 for the lower. Of peaks that are close together, the farthest gets the label. */
   function labelBeyond(sign: number, edgeUs: number, y: number): readonly Label[] {
-    const outside = clocks
-      .flatMap(({ name, pieces }) =>
-        pieces.flatMap((piece) => {
-          const points = piece.filter(({ us }) => sign * (us - edgeUs) > 0);
-          const last = points.at(-1);
-          return last ? { name, x: xOf(last.atUs), reachUs: Math.max(...points.map(({ us }) => sign * us)) } : [];
-        }),
-      )
-      .sort((a, b) => a.x - b.x);
-    const groups: (typeof outside)[] = [];
-    for (const one of outside) {
-      if (one.x - (groups.at(-1)?.at(-1)?.x ?? Number.NEGATIVE_INFINITY) > beyondWidth) groups.push([]);
-      groups.at(-1)?.push(one);
+    const farthestOf = <T extends CurvePoint>(points: readonly T[]): T =>
+      points.reduce((farthest, point) => (sign * point.us > sign * farthest.us ? point : farthest));
+    const peaks = clocks
+      .flatMap(({ name, pieces }) => pieces.map((piece) => ({ name, ...farthestOf(piece) })))
+      .filter(({ us }) => sign * (us - edgeUs) > 0)
+      .sort((a, b) => a.atUs - b.atUs);
+    const groups: (typeof peaks)[] = [];
+    for (const peak of peaks) {
+      const before = groups.at(-1)?.at(-1);
+      if (before === undefined || xOf(peak.atUs) - xOf(before.atUs) > beyondWidth) groups.push([]);
+      groups.at(-1)?.push(peak);
     }
     return groups.map((group) => {
-      const names = [...new Set(group.map(({ name }) => name))];
-      const offset = formatOffset(sign * Math.max(...group.map(({ reachUs }) => reachUs)));
-      const text = `${sign > 0 ? '↑' : '↓'} ${names.length > 1 ? `${names.length} clocks, up to` : names.join()} ${offset}`;
-      return { text, x: Math.min(Math.max(...group.map(({ x }) => x)) + 4, right - widthOf([text])), y };
+      const { name, atUs, us } = farthestOf(group);
+      const text = `${sign > 0 ? '↑' : '↓'} ${name} ${formatOffset(us)}`;
+      return { text, x: Math.max(left, Math.min(xOf(atUs) + 4, right - widthOf([text]))), y };
     });
   }
   const beyond = [...labelBeyond(1, highUs, top + rowHeight / 2), ...labelBeyond(-1, lowUs, bottom - rowHeight / 2)];
 
-  const stride = Math.ceil((clocks.length * rowHeight) / (bottom - top + rowHeight));
   /** The lines cross in every round. So that the names keep their order, it is that of the last period's median. */
   function rankOf({ pieces }: Curve): number {
     const piece = pieces.at(-1) ?? [];
@@ -187,26 +220,23 @@ export function layOutChart(
     const usualUs = median(piece.filter(({ atUs }) => atUs > last.atUs - limits.periodUs).map(({ us }) => us));
     return Math.max(last.us - limits.driftUs / 2, Math.min(last.us + limits.driftUs / 2, usualUs));
   }
-  const endOf = ({ pieces }: Curve): number => Math.max(top, Math.min(bottom, yOf(Number(pieces.at(-1)?.at(-1)?.us))));
-  const named = clocks
-    .map((clock) => ({ id: clock.id, y: endOf(clock), rank: rankOf(clock) }))
-    .sort((a, b) => b.rank - a.rank)
-    .filter((_, i) => i % stride === 0);
-  const nameYs = spreadOut(
-    named.map(({ y }) => y).sort((a, b) => a - b),
-    top,
-    bottom,
-  );
-  const lines = clocks.map((clock): ClockLine => {
-    const { id, name, hue, role, pieces } = clock;
+  const ends = clocks.map((clock): LineEnd => {
+    const last = clock.pieces.at(-1)?.at(-1) as CurvePoint;
+    const y = Math.max(top, Math.min(bottom, yOf(last.us)));
+    return { name: clock.name, x: xOf(last.atUs), y, rank: rankOf(clock) };
+  });
+  const namePlaces = placeNames(ends, top, bottom);
+  const lines = clocks.map(({ id, name, hue, role, pieces }, i): ClockLine => {
+    const end = ends[i] as LineEnd;
     return {
       id,
       name,
       hue,
       isDevice: role === 'device',
       pieces: pieces.map((piece) => cornersOf(piece.map(({ atUs, us }) => ({ x: xOf(atUs), y: yOf(us) })))),
-      endY: endOf(clock),
-      nameY: nameYs[named.findIndex((one) => one.id === id)],
+      end,
+      hasEnded: end.x < right - 1,
+      nameAt: namePlaces.get(end),
     };
   });
 
@@ -217,5 +247,5 @@ export function layOutChart(
     y: height - rowHeight / 2 - 2,
   }));
   const offsetTicks = ticks.map(({ us, text }) => ({ text, x: left - 6, y: yOf(us) }));
-  return { plot: { left, right, top, bottom }, xOf, offsetTicks, timeTicks, lines, marks, beyond };
+  return { plot: { left, right, top, bottom }, xOf, range, offsetTicks, timeTicks, lines, marks, beyond };
 }

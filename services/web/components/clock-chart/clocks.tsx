@@ -94,7 +94,7 @@ export function ClockPicture({ isInOverview = false, overlay, overlayKey, childr
   return (
     <Picture
       name="clocks"
-      title={describeSpread(state, agreement, minute, hasPeriod)}
+      title={describeSpread(state, agreement, minute)}
       sentence={isStuck ? `${outlookOf(agreement)}.` : describeBound(state, hasPeriod)}
       button={<ClockButton agreement={agreement} convergence={store.journal.lastAt('convergence', atUs)} />}
     >

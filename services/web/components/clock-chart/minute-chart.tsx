@@ -1,16 +1,17 @@
 /** The chart of the Overview and of Clocks: each clock's offset from true time in the last minute, with the commands. */
 
 import type { ComponentChildren } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { Point } from '../../../../shared/diagrams/labels.ts';
 import { offsetTitle } from '../../../../shared/monitor/steps/clocks/charts.ts';
-import { fontSize, rowHeight } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
+import { fontSize, rowHeight, widthOf } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
 import { labelNodes } from '../../../../shared/monitor/steps/node-labels.ts';
 import type { ClockLimits } from '../../../../shared/runtime/clock-limits.ts';
 import type { LastMinute } from '../../data/analysis/last-minute.ts';
 import { isLecture, store } from '../../data/state/model.ts';
 import { useSize } from '../widgets/use-size.ts';
 import { type ChartLayout, type ClockLine, type Label, layOutChart } from './chart-layout.ts';
+import type { Range } from './offset-range.ts';
 
 /** In lecture mode the chart is enlarged with its labels, but keeps at least this size of its own, in pixels. */
 const minZoomed = { width: 600, height: 220 };
@@ -30,16 +31,24 @@ const Text = ({ label, anchor }: { readonly label: Label; readonly anchor?: 'mid
   </text>
 );
 
-function Name({ line, right }: { readonly line: ClockLine; readonly right: number }) {
-  const { name, hue, isDevice, pieces, endY, nameY } = line;
-  if (nameY === undefined) return null;
+/** A label that hides the lines behind it. */
+const Plate = ({ label }: { readonly label: Label }) => (
+  <>
+    <rect x={label.x - 2} y={label.y - rowHeight / 2} width={widthOf([label.text]) + 2} height={rowHeight} />
+    <Text label={label} />
+  </>
+);
+
+function Name({ line: { name, hue, isDevice, end, hasEnded, nameAt } }: { readonly line: ClockLine }) {
   return (
-    <g class={`name hue-${hue} ${isDevice ? 'device' : ''}`}>
-      <text x={right + 12} y={nameY + 4} data-node={name}>
-        {name}
-      </text>
-      {/* The line of a node that is down ends earlier, and must not seem to go on. */}
-      {Number(pieces.at(-1)?.at(-1)?.x) > right - 1 && <path d={`M${right} ${endY}L${right + 10} ${nameY}`} />}
+    <g class={`name hue-${hue} ${isDevice ? 'device' : ''} ${hasEnded ? 'ended' : ''}`}>
+      {nameAt && <path d={`M${end.x} ${end.y}L${nameAt.x - 2} ${nameAt.y}`} />}
+      {hasEnded && <circle cx={end.x} cy={end.y} r={4} />}
+      {nameAt && (
+        <text x={nameAt.x} y={nameAt.y + 4} data-node={name}>
+          {name}
+        </text>
+      )}
     </g>
   );
 }
@@ -60,11 +69,10 @@ function Drawing({ layout }: { readonly layout: ChartLayout }) {
       {timeTicks.map((tick) => (
         <Text key={tick.text} label={tick} anchor="middle" />
       ))}
-      {/* An older label lies on top of the newer marks. */}
-      {marks.toReversed().map(({ id, x, tooltip, label }) => (
+      {marks.map(({ id, x, y, tooltip, label }) => (
         <g key={id} class="change">
           <title>{tooltip}</title>
-          <path d={`M${x} ${label === undefined ? top : label.y - 5}V${bottom}`} />
+          <path d={`M${x} ${y}V${bottom}`} />
           {label && <Text label={label} />}
         </g>
       ))}
@@ -76,11 +84,11 @@ function Drawing({ layout }: { readonly layout: ChartLayout }) {
       </svg>
       <g class="beyond">
         {beyond.map((label, i) => (
-          <Text key={i} label={label} />
+          <Plate key={i} label={label} />
         ))}
       </g>
       {lines.map((line) => (
-        <Name key={line.id} line={line} right={right} />
+        <Name key={line.id} line={line} />
       ))}
     </>
   );
@@ -100,12 +108,12 @@ export function MinuteChart({ minute, limits, overlay }: Props) {
   const width = size.width / zoom;
   const height = size.height / zoom;
   const { changes } = store.journal;
+  const range = useRef<Range | undefined>(undefined);
   const chart = useMemo(() => {
     if (width === 0 || minute.curves.length === 0) return undefined;
-    const layout = layOutChart(minute, limits, changes, labelNodes(store.hello.peek()?.cluster ?? []), {
-      width,
-      height,
-    });
+    const nodeLabels = labelNodes(store.hello.peek()?.cluster ?? []);
+    const layout = layOutChart(minute, limits, changes, nodeLabels, { width, height }, range.current);
+    range.current = layout.range;
     return { layout, drawing: <Drawing layout={layout} /> };
   }, [minute, limits.driftUs, changes, width, height]);
   const marked = chart?.layout.marks.map(({ tooltip }) => ` ${tooltip}.`).join('');

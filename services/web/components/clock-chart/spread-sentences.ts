@@ -1,4 +1,4 @@
-/** The words above the chart of the clocks: the measured spread, beside the textbook's bound. */
+/** The words above the chart of the clocks: the measured spread, and the textbook's bound. */
 
 import type { StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { formatTimeSpan, unbroken } from '../../../../shared/monitor/sentences/format.ts';
@@ -12,25 +12,26 @@ type State = Pick<StateView, 'nodes' | 'setup' | 'clockLimits'>;
 /** A peak can lie between two samples, so large teeth get no decimals. */
 const roundSpread = (us: number): number => (us < 10_000 ? us : 1_000 * Math.ceil(us / 1_000));
 
-/** `hasPeriod` says whether the clocks are corrected once in each period, which the textbook's bound assumes. */
-export function describeSpread(state: State, agreement: Agreement, minute: LastMinute, hasPeriod: boolean): string {
+export function describeSpread(state: State, agreement: Agreement, minute: LastMinute): string {
   if (agreement.kind === 'agree' && state.setup?.sync === 'off')
     return describeAgreement({ ...agreement, kind: 'stopped' }, formatTimeSpan);
   const spreadUs = agreement.kind === 'agree' ? measureSpread(minute, state.clockLimits) : undefined;
   if (spreadUs === undefined) return describeAgreement(agreement, formatTimeSpan);
-  const measured = `The members agree within ${formatTimeSpan(roundSpread(spreadUs))}`;
-  return hasPeriod ? `${measured}; ${unbroken(`2ρT = ${formatTimeSpan(state.clockLimits.driftUs)}`)}` : measured;
+  return `The members agree within ${formatTimeSpan(roundSpread(spreadUs))}`;
 }
 
-/** The numbers from which a student computes 2ρT. */
+/**
+ * 2ρT, with the numbers from which a student computes it. `hasPeriod` says whether the clocks are corrected once in each
+ * period, which that bound assumes.
+ */
 export function describeBound(state: State, hasPeriod: boolean): string {
-  const { rhoPpm, periodUs } = state.clockLimits;
-  const rho = unbroken(`ρ = ${rhoPpm / 1e6}`);
+  const isLarge = hasLargeDrifts(state);
+  if (!hasPeriod || state.setup?.sync === 'off')
+    return isLarge ? 'The drifts are about 100 times a real quartz’s.' : '';
+  const { rhoPpm, periodUs, driftUs } = state.clockLimits;
+  const bound = unbroken(`2ρT = ${formatTimeSpan(driftUs)}`);
   const period = unbroken(`T = ${periodUs / 1e6} s`);
-  return [
-    state.setup?.sync !== 'off' && hasPeriod && `Maximum drift ${rho}, period ${period}.`,
-    hasLargeDrifts(state) && 'The drifts are about 100 times a real quartz’s.',
-  ]
-    .filter(Boolean)
-    .join(' ');
+  const rho = unbroken(`ρ = ${rhoPpm / 1e6}`);
+  const comparison = isLarge ? ' (about 100 times a quartz’s)' : '';
+  return `${bound}, and reading errors add to it. Period ${period}, maximum drift ${rho}${comparison}.`;
 }

@@ -9,10 +9,6 @@ import type { Store } from '../state/store.ts';
 export const minuteUs = 60_000_000;
 /** A run that has just begun is drawn on this span, which then grows to a minute. */
 const minSpanUs = 10_000_000;
-/** Clocks that agree are drawn close together, so the axis covers at least this range. */
-const minRangeUs = 20_000;
-/** The clocks' first offsets stay on the axis for this long after the first correction. */
-const startShownUs = 10_000_000;
 /** The spread is measured over a little more than a period, but over at least this time. */
 const minMeasuredUs = 10_000_000;
 
@@ -86,35 +82,4 @@ export function measureSpread({ toUs, spreads }: LastMinute, { periodUs, inSyncU
     return atUs > sinceUs && us >= next.us && us >= (spreads[i - 1]?.us ?? us);
   });
   return peaks.length === 0 ? undefined : Math.max(...peaks.map(({ us }) => us));
-}
-
-export interface Range {
-  readonly lowUs: number;
-  readonly highUs: number;
-}
-
-function rangeOf(points: readonly CurvePoint[], minUs: number): Range {
-  const lowUs = points.reduce((low, { us }) => Math.min(low, us), points[0]?.us ?? 0);
-  const highUs = points.reduce((high, { us }) => Math.max(high, us), lowUs);
-  const marginUs = Math.max(0, minUs - (highUs - lowUs)) / 2;
-  return { lowUs: lowUs - marginUs, highUs: highUs + marginUs };
-}
-
-/**
- * The offsets that the chart's axis covers. It has room for 2ρT, so that teeth which flatten are not enlarged again.
- * A node starts with a clock that can be seconds away, which would flatten the teeth for a whole minute. So the axis
- * leaves out a far clock until its first correction.
- */
-export function offsetRangeOf({ toUs, curves }: LastMinute, { driftUs }: ClockLimits): Range {
-  const minUs = Math.max(minRangeUs, driftUs);
-  const points = curves.flatMap(({ pieces }) => pieces.flat());
-  const corrected = points.filter(({ isUncorrected }) => !isUncorrected);
-  const hasTeeth = driftUs >= minRangeUs && corrected.some(({ atUs }) => atUs < toUs - startShownUs);
-  if (!hasTeeth) return rangeOf(points, minUs);
-  const { lowUs, highUs } = rangeOf(corrected, minUs);
-  const reachUs = (highUs - lowUs) / 2;
-  return rangeOf(
-    points.filter(({ us }) => us >= lowUs - reachUs && us <= highUs + reachUs),
-    minUs,
-  );
 }

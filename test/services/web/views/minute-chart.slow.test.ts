@@ -3,9 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { layOutChart } from '../../../../services/web/components/clock-chart/chart-layout.ts';
 import { labelChange } from '../../../../services/web/components/clock-chart/mark-labels.ts';
+import { offsetRangeOf } from '../../../../services/web/components/clock-chart/offset-range.ts';
 import { describeBound, describeSpread } from '../../../../services/web/components/clock-chart/spread-sentences.ts';
 import { partStatusOf } from '../../../../services/web/components/part-view/part-status.ts';
-import { lastMinuteOf, measureSpread, offsetRangeOf } from '../../../../services/web/data/analysis/last-minute.ts';
+import { lastMinuteOf, measureSpread } from '../../../../services/web/data/analysis/last-minute.ts';
 import { statusLineOf } from '../../../../services/web/data/analysis/status-line.ts';
 import { violationLineOf } from '../../../../services/web/data/analysis/summary-lines.ts';
 import { homeScenario } from '../../../../services/web/data/simulation/experiment/home.ts';
@@ -17,6 +18,8 @@ import { judgeClocks } from '../../../../shared/runtime/clock-agreement.ts';
 import { storeAfter, storeAfterFile } from '../../../helpers/browser/simulated-store.ts';
 
 const plain = (text) => text.replaceAll('\u00a0', ' ');
+
+const size = { width: 600, height: 230 };
 
 /** `aheadS` is added to every clock. */
 function run(spanS, timeline = [], { aheadS = 0, drifts = 'large' } = {}) {
@@ -35,10 +38,10 @@ function run(spanS, timeline = [], { aheadS = 0, drifts = 'large' } = {}) {
   const tuning = drifts === 'large' ? { drifts } : {};
   const file = { lockstep: 6, name: 'teeth', nodes, election: 'bully', delay: 'uniform:2ms:8ms', tuning, timeline };
   const { store } = storeAfterFile(JSON.stringify({ ...file, span: `${spanS}s` }));
-  return (atS, size = { width: 600, height: 230 }) => {
+  return (atS, shown) => {
     const { atUs, state } = store.snapshots.at(atS * 1e6);
     const minute = lastMinuteOf(store, atUs);
-    const range = offsetRangeOf(minute, state.clockLimits);
+    const range = offsetRangeOf(minute, state.clockLimits, shown);
     return {
       store,
       state,
@@ -46,12 +49,21 @@ function run(spanS, timeline = [], { aheadS = 0, drifts = 'large' } = {}) {
       range,
       rangeMs: (range.highUs - range.lowUs) / 1_000,
       spreadMs: measureSpread(minute, state.clockLimits) / 1_000,
-      layout: layOutChart(minute, state.clockLimits, store.journal.changes, labelNodes(state.nodes), size),
-      title: plain(describeSpread(state, judgeClocks(state), minute, true)),
+      layout: layOutChart(minute, state.clockLimits, store.journal.changes, labelNodes(state.nodes), size, shown),
+      title: plain(describeSpread(state, judgeClocks(state), minute)),
       sentence: plain(describeBound(state, true)),
     };
   };
 }
+
+/** The charts that a page draws one after the other. */
+function play(at, fromS, toS) {
+  const charts = [];
+  for (let atS = fromS; atS <= toS; atS += 0.4) charts.push(at(atS, charts.at(-1)?.range));
+  return charts;
+}
+
+const countMoves = (charts) => charts.filter(({ range }, i) => i > 0 && range !== charts[i - 1].range).length;
 
 describe('the lines', () => {
   it('pass every sample with few corners, to scale', () => {
@@ -85,7 +97,7 @@ describe('the lines', () => {
           .layout.beyond.map(({ text }) => text)
           .join(),
       ),
-    ).toMatch(/^↑ kmc \+\d{3} ms,↓ 3 clocks, up to −5\d\d ms$/);
+    ).toMatch(/^↑ kmc \+\d{3} ms,↓ mit −5\d\d ms$/);
   });
 
   it('keep their teeth and distinct ticks when the group is far from true time', () => {
@@ -98,16 +110,72 @@ describe('the lines', () => {
 
   it('keep their teeth when a node comes back seconds away, and break while it is down', () => {
     const at = run(200, ['170s kill sols', '180s restart sols']);
-    for (let atS = 179; atS <= 200; atS += 0.5) expect(at(atS).rangeMs).toBeLessThan(400);
+    for (const { minute, rangeMs } of play(at, 179, 200)) {
+      const isBack = minute.curves[2].pieces.at(-1).at(-1).isUncorrected;
+      expect(rangeMs > 400, `at ${minute.toUs}`).toBe(isBack);
+    }
     const { lines, beyond } = at(200).layout;
     expect(lines[2].pieces).toHaveLength(2);
     expect(plain(beyond[0].text)).toMatch(/^↓ sols −1\.\d+ s$/);
   });
 
-  it('show the whole of a jump', () => {
-    const { rangeMs, layout } = run(100, ['70s step kmc 2s'])(100);
-    expect(rangeMs).toBeGreaterThan(1_900);
-    expect(layout.beyond).toEqual([]);
+  it('show the whole of a jump, and give the axis back to the teeth when it is over', () => {
+    const at = run(125, ['70s step kmc 2s']);
+    expect(at(80).rangeMs).toBeGreaterThan(1_900);
+    expect(at(80).layout.beyond).toEqual([]);
+    expect(at(125).rangeMs).toBeLessThan(250);
+    expect(plain(at(125).layout.beyond[0].text)).toMatch(/^↑ kmc \+1\.9\d s$/);
+  });
+
+  it('have their names at their ends, where no two touch', () => {
+    const at = run(60, ['30s kill master', '30s kill kmc', '59s kill mit']);
+    const { lines, plot, xOf } = at(60).layout;
+    const ended = lines.filter(({ hasEnded }) => hasEnded);
+    expect(ended.map(({ name }) => name)).toEqual(['kmc', 'mit', 'master']);
+    expect(ended.map(({ end }) => Math.abs(end.x - xOf(30e6)) < 5)).toEqual([true, false, true]);
+    for (const { name, end, nameAt } of lines) {
+      expect(nameAt.x - end.x).toBeCloseTo(12);
+      expect(end.y >= plot.top && end.y <= plot.bottom).toBe(true);
+      const isTouching = (other) =>
+        Math.abs(other.nameAt.y - nameAt.y) < 15.9 &&
+        other.nameAt.x >= nameAt.x &&
+        other.nameAt.x < nameAt.x + textWidth(name, 13);
+      expect(lines.filter(isTouching).map((line) => line.name)).toEqual([name]);
+    }
+  });
+});
+
+describe('the axis', () => {
+  it.each([
+    ['a scramble and a kill', ['30s step kmc 700ms', '30s step mit -900ms', '48s kill master', '70s restart master']],
+    ['a stop of the rounds', ['20s switch --sync off', '60s switch --sync on']],
+    ['a leader that runs fast', ['20s switch --clock cristian']],
+    ['a long period', ['20s switch --period 30s']],
+  ])('holds every present offset, and seldom moves, through %s', (_, timeline) => {
+    const charts = play(run(100, timeline), 20, 100);
+    for (const { state, range } of charts)
+      for (const { name, clock } of state.nodes.filter(({ up }) => up))
+        expect(range.lowUs <= clock.errorUs && clock.errorUs <= range.highUs, name).toBe(true);
+    // That is once in a period.
+    expect(countMoves(charts)).toBeLessThanOrEqual(16);
+  });
+
+  it('stands still during ordinary rounds', () => {
+    expect(countMoves(play(run(120), 25, 120))).toBeLessThanOrEqual(1);
+  });
+
+  it('gives the teeth a third of the plot within 25 s after a scramble is over', () => {
+    const charts = play(run(90, ['30s step kmc 700ms', '30s step mit -900ms', '48s kill master']), 25, 90);
+    const metUs = charts[0].store.journal.episodes.find(({ origin }) => origin === 'jump').togetherUs;
+    const later = charts.filter(({ minute }) => minute.toUs >= metUs + 25e6);
+    expect(later.length).toBeGreaterThan(20);
+    for (const { spreadMs, rangeMs } of later) expect(spreadMs / rangeMs).toBeGreaterThan(1 / 3);
+  });
+
+  it('stays on the last offsets when every node is down', () => {
+    const timeline = ['kmc', 'mit', 'sols', 'master', 'mobile'].map((name) => `30s kill ${name}`);
+    const { range } = run(70, timeline, { aheadS: 40 })(70);
+    expect(range.lowUs).toBeGreaterThan(39e6);
   });
 });
 
@@ -140,19 +208,29 @@ it('labels each command, and no label covers another', () => {
       expect(later.label.x, later.label.text).toBeGreaterThan(label.x + textWidth(label.text, 13));
 });
 
+it('draws no mark through a label, also while they enter at the right edge', () => {
+  const at = run(50, ['30s kill master', '32s restart master', '33s step mit 300ms']);
+  for (const { layout } of play(at, 30, 50))
+    for (const { label } of layout.marks) {
+      const crosses = ({ x, y }) => x >= label.x && x <= label.x + textWidth(label.text, 13) && y < label.y + 8;
+      expect(layout.marks.filter(crosses), label.text).toEqual([]);
+    }
+});
+
 describe('the title', () => {
   it('gives the height of the teeth, which changes at most twice in a period', () => {
     const at = run(60);
     const titles = Array.from({ length: 150 }, (_, i) => at(30 + i / 5).title);
-    for (const title of titles) expect(title).toMatch(/^The members agree within [6-9]\d ms; 2ρT = 100 ms$/);
+    for (const title of titles) expect(title).toMatch(/^The members agree within [6-9]\d ms$/);
     expect(titles.filter((title, i) => title !== titles[i - 1]).length).toBeLessThanOrEqual(12);
-    expect(at(60).sentence).toMatch(/ρ = 0\.01, period T = 5 s.*100 times/);
+    expect(at(60).sentence).toMatch(/^2ρT = 100 ms, and reading errors add.*T = 5 s.*ρ = 0\.01.*100 times/);
   });
 
   it('follows the period and the rate correction, and does not count a jump that is over', () => {
     const at = run(200, ['20s step kmc 600ms', '60s switch --period 10s', '100s switch --rate-correction on']);
     expect(at(55).spreadMs).toBeLessThan(100);
-    expect(at(99).title).toMatch(/within 1\d\d ms; 2ρT = 200 ms/);
+    expect(at(99).title).toMatch(/within 1\d\d ms$/);
+    expect(at(99).sentence).toMatch(/^2ρT = 200 ms/);
     expect(at(200).spreadMs).toBeLessThan(20);
     expect(at(200).rangeMs).toBeGreaterThanOrEqual(200);
   });
@@ -167,8 +245,9 @@ describe('the title', () => {
 
   it('does not call real drifts large', () => {
     const { title, sentence, rangeMs } = run(80, [], { drifts: 'real' })(80);
-    expect(title).toMatch(/^The members agree within [\d.]+ ms; 2ρT = [\d.]+ ms$/);
-    expect([sentence.includes('quartz'), Math.round(rangeMs)]).toEqual([false, 20]);
+    expect(title).toMatch(/^The members agree within [\d.]+ ms$/);
+    expect(sentence).toMatch(/^2ρT = [\d.]+ ms/);
+    expect([sentence.includes('quartz'), Math.round(rangeMs)]).toEqual([false, 26]);
   });
 });
 
