@@ -15,7 +15,7 @@ import { serveSite } from '../../test/helpers/browser/site.ts';
 import { buildWebUi } from '../web-builds.ts';
 
 const [folder, only] = process.argv.slice(2);
-const inDocs = ['overview', 'clocks'];
+const inDocs = ['start', 'overview', 'clocks'];
 const laptop = { width: 1366, height: 768 };
 const screens = [{ width: 1920, height: 1080 }, laptop];
 const phones = [{ width: 390, height: 844 }];
@@ -93,6 +93,7 @@ async function overview(lab: Lab): Promise<void> {
   await heading(/^The members agree/);
   await waitForStartAge(30);
   await waitForEntries(lab, 20);
+  await screenshot('start', [...phones, ...screens]);
   await button('Kill the leader').click();
   await waitForWin('sols', 9);
   await screenshot('overview', [...phones, ...screens]);

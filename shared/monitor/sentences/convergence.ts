@@ -66,7 +66,7 @@ function describeSpread(spread: Spread, nameOf: NameOf): string {
   }[spread.kind];
 }
 
-function describeEnding(ending: Ending): string {
+export function describeEnding(ending: Ending): string {
   if (ending.kind !== 'together')
     return ending.kind === 'open' ? 'they do not agree yet' : 'they were still apart at the next change';
   const { withinUs, hasLostClock, rounds } = ending;

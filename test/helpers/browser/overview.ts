@@ -25,7 +25,7 @@ export async function visit(overrides = {}, pastS = 10, urlOf = (url: string) =>
   });
   page.setDefaultTimeout(60_000);
   await page.goto(urlOf(lab.url));
-  await heading(page, /^Last election/);
+  await page.getByRole('button', { name: 'Step through' }).waitFor();
   return { lab, page };
 }
 

@@ -22,6 +22,7 @@ import { locks } from '../../../shared/algorithms/locks/index.ts';
 import { invariants } from '../../../shared/checkers/invariants.ts';
 import { assumptions } from '../../../shared/core/assumptions.ts';
 import type { Purpose } from '../../../shared/core/descriptor.ts';
+import { capitalise } from '../../../shared/core/text/capitalise.ts';
 import { type Metric, metrics } from '../../../shared/runtime/metrics/metrics.ts';
 import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
 import { events } from '../../../shared/runtime/wire/events.ts';
@@ -59,7 +60,6 @@ const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.m
 const code = (text: unknown) => `\`${text}\``;
 const codes = (names: readonly unknown[]) => names.map(code).join(', ');
 const firstOf = <T>(group: readonly T[]): T => group[0] ?? assert.fail('the group is empty');
-const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 /** Escapes `<` and `*` outside code spans, where Markdown would read them as a tag or as emphasis. */
 const prose = (text: string) => text.replace(/`[^`]*`|[<*]/g, (found) => (found.length === 1 ? `\\${found}` : found));
 

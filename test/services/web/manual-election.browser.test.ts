@@ -11,7 +11,7 @@ it('offers process 5 after each crash, and shows the counts beside the formulaâ€
   const start = picture.getByRole('button', { name: /election from process/ });
   const kill = page.getByRole('button', { name: 'Kill the leader' });
   await show('Overview');
-  await picture.getByText('kill the leader').waitFor();
+  await page.getByText('Kill the leader to see an election here').waitFor();
   expect(await start.count()).toBe(0);
 
   await kill.click();

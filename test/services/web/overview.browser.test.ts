@@ -43,6 +43,24 @@ it('kills the leader from the keyboard, and draws the timeouts and then the elec
   await heading(page, 'master is the leader');
   await press(page, 'Scramble the clocks');
   await heading(page, /^The clocks are (converging: )?\d+.ms apart$/);
+  await heading(page, /apart after a scramble$/);
+});
+
+it('shows a late page how the clocks first met, with the arithmetic, on a low screen', async () => {
+  const { page } = await visit({ mutex: undefined }, 130);
+  await page.setViewportSize({ width: 1366, height: 657 });
+  const panel = page.getByRole('region', { name: /^The clocks started \d+.ms apart$/ });
+  await panel.getByRole('heading', { name: /^Round \d+: master adjusted/ }).waitFor();
+  expect(await panel.locator('.curve').count()).toBe(7);
+  expect(await panel.getByRole('listitem').count()).toBe(6);
+  await expectOneScreen(page);
+  expect(await findTextFaults(page)).toEqual([]);
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  await press(page, 'Step through');
+  await page
+    .getByRole('dialog', { name: 'Step through' })
+    .getByText(/^The clocks started/)
+    .waitFor();
 });
 
 it('sends a command once, however often its button is pressed before the effect is shown', async () => {

@@ -17,7 +17,9 @@ import { StepThroughButton } from '../step-through/button.tsx';
 import { Ring } from '../widgets/ring.tsx';
 import { fitFontSize, GroupDiagram, largeFontSizeFor } from '../widgets/step-diagram.tsx';
 import { useSize } from '../widgets/use-size.ts';
-import { awaitsElection, ManualElection } from './manual-election.tsx';
+import { hasFailedSince, ManualElection } from './manual-election.tsx';
+
+export const invitationToKill = 'Kill the leader to see an election here.';
 
 export function LastElection() {
   const atUs = useCoarseInstant();
@@ -31,7 +33,11 @@ export function LastElection() {
         <p class="waiting">It will appear here shortly.</p>
       </Picture>
     );
-  if (state !== undefined && store.hello.value?.hasManualElections && awaitsElection(state, election))
+  if (
+    state !== undefined &&
+    store.hello.value?.hasManualElections &&
+    (election === undefined || hasFailedSince(state, election))
+  )
     return <ManualElection state={state} />;
   if (election !== undefined && isStartUp(election) && !showsStartUp.value) {
     const [winner] = winsOf(electionUpTo(election, atUs)).toReversed();
@@ -47,7 +53,7 @@ export function LastElection() {
         }
       >
         <p class="waiting">
-          <strong>Kill the leader to see an election here.</strong>
+          <strong>{invitationToKill}</strong>
         </p>
       </Picture>
     );

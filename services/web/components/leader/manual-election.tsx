@@ -11,10 +11,9 @@ import { absentMembersOf } from './leader.tsx';
 /** On the lab sheet, this process notices the crash. */
 const sheetInitiatorId = 5;
 
-/** Whether there has been no election, or a member has failed after the last one. */
-export function awaitsElection(state: StateView, last: Election | undefined): boolean {
-  if (last === undefined) return true;
-  const endUs = last.fromUs + last.durationUs;
+/** Whether a member has failed after the last election, or before the first. */
+export function hasFailedSince(state: StateView, last: Election | undefined): boolean {
+  const endUs = last === undefined ? Number.NEGATIVE_INFINITY : last.fromUs + last.durationUs;
   return absentMembersOf(state).some(({ stateSinceUs }) => stateSinceUs !== undefined && stateSinceUs > endUs);
 }
 

@@ -18,11 +18,14 @@ interface Props {
 
 /** A narrower picture is on a phone, and not on a projector. In pixels. */
 const minProjectorWidth = 800;
+/** An enlarged chart keeps this height of its own, so that each clock's name has a row. */
+const minZoomedHeight = 190;
 
 export function LessonPicture({ picture, label, isPart = false }: Props) {
   const [box, size] = useSize<HTMLDivElement>();
   const minSize = isPart || size.width < minProjectorWidth ? 12 : projectorFontSize;
   const sizeFor = (lanes: number): number => Math.max(minSize, largeFontSizeFor(size, lanes));
+  const chartZoom = Math.min(sizeFor(4) / 13, Math.max(1, size.height / minZoomedHeight));
   return (
     <div class="lesson-picture" ref={box}>
       {picture.kind === 'diagram' && (
@@ -44,7 +47,7 @@ export function LessonPicture({ picture, label, isPart = false }: Props) {
         <Markup svg={drawRing(picture, { ...size, fontSize: sizeFor(picture.nodes.length), colour, label })} />
       )}
       {picture.kind === 'offsets' && <Offsets {...picture} />}
-      {picture.kind === 'chart' && <Chart picture={picture} size={size} zoom={sizeFor(4) / 13} />}
+      {picture.kind === 'chart' && <Chart picture={picture} size={size} zoom={chartZoom} />}
     </div>
   );
 }

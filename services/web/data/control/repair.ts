@@ -1,4 +1,5 @@
 /** The command that carries out the remedy for stuck clocks. Its button has the words of that remedy. */
+import { capitalise } from '../../../../shared/core/text/capitalise.ts';
 import type { NodeView, StateView } from '../../../../shared/monitor/frames/live-frames.ts';
 import { judgeClocks, type Obstacle } from '../../../../shared/runtime/clock-agreement.ts';
 import { describeRemedy } from '../../../../shared/runtime/sentences/clock-agreement.ts';
@@ -42,5 +43,5 @@ export function findRepair(state: StateView, needsHost: (node: NodeView) => bool
   const absent = state.nodes.find((node) => node.role === 'member' && !node.up && !needsHost(node));
   const command = findCommand(agreement, absent);
   const remedy = describeRemedy(agreement).toString();
-  return command && { label: `${remedy.charAt(0).toUpperCase()}${remedy.slice(1)}`, command };
+  return command && { label: capitalise(remedy), command };
 }

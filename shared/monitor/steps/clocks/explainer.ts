@@ -1,8 +1,9 @@
 /** Tells how the clocks came together: the chart, and the corrections that moved them most. */
 
+import { capitalise } from '../../../core/text/capitalise.ts';
 import { spreadOf } from '../../../runtime/clock-agreement.ts';
 import { type Convergence, isScramble } from '../../facts/episodes.ts';
-import type { Ending, Spread } from '../../sentences/convergence.ts';
+import { describeEnding, type Ending, type Spread } from '../../sentences/convergence.ts';
 import { describeFact, type Fact } from '../../sentences/facts.ts';
 import { roundOffset } from '../../sentences/format.ts';
 import { type Explainer, type NodeLabels, type StoryStep, wordDraft } from '../story.ts';
@@ -73,13 +74,39 @@ function findEnding({ samples, togetherUs, rounds, limits, isOver, origin, cause
   };
 }
 
+/** Leaves out what happens after `atUs`. A simulated run is computed in advance. */
+export function convergenceUpTo(convergence: Convergence, atUs: number): Convergence {
+  const { samples, corrections, togetherUs } = convergence;
+  if (samples.every((sample) => sample.atUs <= atUs) && corrections.every(({ untilUs }) => untilUs <= atUs))
+    return convergence;
+  return {
+    ...convergence,
+    isOver: false,
+    togetherUs: togetherUs !== null && togetherUs <= atUs ? togetherUs : null,
+    samples: samples.filter((sample, i) => i === 0 || sample.atUs <= atUs),
+    corrections: corrections.filter(({ untilUs }) => untilUs <= atUs),
+  };
+}
+
 const summaryOf = (convergence: Convergence, ending = findEnding(convergence)): Fact => ({
   kind: 'convergence',
   spread: findSpread(convergence),
   ending,
 });
 
-function drawSamples(convergence: Convergence, nodeLabels: NodeLabels): StoryStep['picture'] {
+/** The headline in two parts: a title, and a sentence that says how it ended. */
+export function describeConvergence(
+  convergence: Convergence,
+  { nameOf }: NodeLabels,
+): { readonly opening: string; readonly ending: string | null } {
+  const ending = findEnding(convergence);
+  return {
+    opening: describeFact(summaryOf(convergence, null), nameOf),
+    ending: ending && `${capitalise(describeEnding(ending))}.`,
+  };
+}
+
+export function drawSamples(convergence: Convergence, nodeLabels: NodeLabels): StoryStep['picture'] {
   const { cause, origin } = convergence;
   const changes = cause === null || origin === 'start' ? [] : [cause];
   const chart = chartOf(convergence, originNameOf(convergence), changes, nodeLabels);
