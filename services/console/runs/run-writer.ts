@@ -16,6 +16,7 @@ import { formatHead, formatPart, maxFileBytes, type RunFacts } from './format.ts
 const minGrowthBytes = 1024 * 1024;
 /** A damaged line of the curve costs this many samples. */
 const samplesPerLine = 20;
+const appendOnly = constants.O_WRONLY | constants.O_APPEND;
 
 /** Remembers what one file has of a run. */
 class Lines {
@@ -80,8 +81,13 @@ export class RunWriter {
     const added = lines?.next(run, facts, Number.POSITIVE_INFINITY) ?? [];
     this.#bytes += bytesOf(added);
     if (lines === undefined || this.#bytes > this.#rewriteAtBytes) return this.#rewrite(run, facts);
-    // This does not create the file, so one that somebody has removed is written again as a whole.
-    await writeFile(this.#path, added.join(''), { flag: constants.O_WRONLY | constants.O_APPEND });
+    try {
+      // This does not create the file, so one that somebody has removed is written again as a whole.
+      await retryInBackground(() => writeFile(this.#path, added.join(''), { flag: appendOnly }));
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return this.#rewrite(run, facts);
+      throw error;
+    }
     this.#lines = lines;
   }
 

@@ -120,6 +120,27 @@ it('keeps what it has while the disk is full, and catches up afterwards', async 
   expect(asJson(read(file).journal)).toEqual(asJson(journal));
 });
 
+it.each(['EBUSY', 'EPERM'])('appends once another program has released the file (%s)', async (code) => {
+  const { cluster, journal, file } = await watch();
+  const writer = new RunWriter(file);
+  const write = () => writer.write(cluster.monitor.stored, factsOf(cluster));
+  await write();
+  const before = readFileSync(file, 'utf8');
+  const refusal = Object.assign(new Error('held'), { code });
+  const held = vi.spyOn(fs.promises, 'writeFile').mockRejectedValueOnce(refusal).mockRejectedValueOnce(refusal);
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    held.mockRestore();
+    syncBuiltinESMExports();
+  });
+  cluster.after(1, () => cluster.start(5));
+  cluster.run(6);
+  await write();
+  expect(held.mock.calls.map(([path]) => path)).toEqual([file, file, file]);
+  expect(readFileSync(file, 'utf8').startsWith(before)).toBe(true);
+  expect(asJson(read(file).journal)).toEqual(asJson(journal));
+});
+
 it('is written again if its folder is removed', async () => {
   const { cluster, journal } = await watch();
   const folder = join(temporaryFolder(), 'runs');
@@ -127,7 +148,6 @@ it('is written again if its folder is removed', async () => {
   const write = () => writer.write(cluster.monitor.stored, factsOf(cluster));
   await write();
   rmSync(folder, { recursive: true });
-  await expect(write()).rejects.toThrow('ENOENT');
   await write();
   expect(asJson(read(join(folder, 'run.jsonl')).journal)).toEqual(asJson(journal));
   if (hasFileModes) expect(statSync(folder).mode & 0o777).toBe(0o700);
