@@ -9,6 +9,7 @@ import { crc32 } from 'node:zlib';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { isObject, parseJson } from '../../../shared/core/json.ts';
 import type { WallClock } from '../../../shared/core/wall-clock.ts';
+import type { Change } from '../../../shared/monitor/facts/episodes.ts';
 import { Journal, type JournalUpdate, type LiveRun } from '../../../shared/monitor/facts/journal.ts';
 import type { HelloFrame, RuntimeName } from '../../../shared/monitor/frames/live-frames.ts';
 import type { ClusterJournal } from '../../../shared/monitor/frames/stored-runs.ts';
@@ -48,6 +49,8 @@ export interface Part extends Partial<JournalUpdate> {
   readonly violations?: readonly Verdict[];
 }
 
+const emptyUpdate: JournalUpdate = { episodes: [], changes: [], curve: { intervalUs: 0, samples: [] } };
+
 const checksumOf = (text: string): string => `,"crc":"${crc32(text).toString(16).padStart(8, '0')}"}`;
 const checksumLength = checksumOf('').length;
 
@@ -70,7 +73,7 @@ function parseLine(line: string): Part | (Head & typeof marker) | undefined {
 }
 
 /** Returns the line's head, if it has one of this version. */
-export function parseHead(line: string): Head | undefined {
+function parseHead(line: string): Head | undefined {
   const fields = line.startsWith(`{"format":"${marker.format}"`) ? parseLine(line) : undefined;
   return isObject(fields) && fields.version === marker.version ? (fields as unknown as Head) : undefined;
 }
@@ -99,7 +102,7 @@ export function parseRunFile(text: string): RunFile | undefined {
     else if (part.violations !== undefined) violations = part.violations;
     else if (part.outline !== undefined) outline.observe(part.outline);
     else {
-      journal.add({ episodes: [], changes: [], curve: { intervalUs: 0, samples: [] }, ...part });
+      journal.add({ ...emptyUpdate, ...part });
       listedIds = part.episodeIds ?? listedIds;
     }
   }
@@ -112,6 +115,35 @@ export function parseRunFile(text: string): RunFile | undefined {
   return { head, journal, outline, violations, progress: { untilUs, checkedUntilUs, setup, reports } };
 }
 
-export function toClusterJournal({ journal, head: { nodes, runtime, wall, setup } }: RunFile): ClusterJournal {
+/** Its journal has only the changes. */
+type SkimmedFile = Pick<RunFile, 'head' | 'journal'>;
+
+/** Decodes only the last head and the changes, which are a small part of a file. Returns `undefined` without a head. */
+export function skimRunFile(bytes: Buffer): SkimmedFile | undefined {
+  const head = findLastHead(bytes);
+  if (head === undefined) return undefined;
+  const changes = new Map<number, Change>();
+  const opening = '\n{"changes":';
+  for (let start = bytes.indexOf(opening); start !== -1; start = bytes.indexOf(opening, start + 1)) {
+    // Half a line at the end gives an empty text.
+    const part = parseLine(bytes.toString('utf8', start + 1, bytes.indexOf('\n', start + 1)).trimEnd());
+    for (const change of (part as Part | undefined)?.changes ?? []) changes.set(change.id, change);
+  }
+  const journal = new Journal();
+  journal.add({ ...emptyUpdate, changes: [...changes.values()] });
+  return { head, journal };
+}
+
+function findLastHead(bytes: Buffer): Head | undefined {
+  for (let end = bytes.lastIndexOf('\n'); end > 0; ) {
+    const start = bytes.lastIndexOf('\n', end - 1);
+    const head = parseHead(bytes.toString('utf8', start + 1, end).trimEnd());
+    if (head !== undefined) return head;
+    end = start;
+  }
+  return undefined;
+}
+
+export function toClusterJournal({ journal, head: { nodes, runtime, wall, setup } }: SkimmedFile): ClusterJournal {
   return { journal, nodes, runtime, wall, setup };
 }

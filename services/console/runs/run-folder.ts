@@ -1,29 +1,42 @@
-/** The folder of the stored runs. A run's file has its id as its name, and an id begins with the time of its start. */
+/**
+ * The folder of the stored runs. A run's file has its id as its name, and an id begins with the time of its start.
+ * Several consoles may share the folder. Each writes only the file of its own run.
+ */
 
 import { randomBytes } from 'node:crypto';
-import { readdir, readFile, rm } from 'node:fs/promises';
+import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { wallTimeAt } from '../../../shared/core/wall-clock.ts';
 import type { RunSummary } from '../../../shared/monitor/frames/stored-runs.ts';
-import { type Head, parseHead, parseRunFile, type RunFile } from './format.ts';
+import { summariseRun } from '../../../shared/monitor/sentences/run-summary.ts';
+import { type Head, maxFileBytes, parseRunFile, type RunFile, skimRunFile, toClusterJournal } from './format.ts';
 
-/** The present run is one of them. */
-const maxRuns = 5;
+/** Both limits include the present run. */
+export const maxRuns = 20;
+const maxFolderBytes = 80 * 1024 * 1024;
 
 const namePattern = /^(\d{8}T\d{9}Z-[0-9a-f]{8})\.jsonl(\.new)?$/;
 
 export const newRunId = (now = new Date()): string =>
   `${now.toISOString().replaceAll(/[-:.]/g, '')}-${randomBytes(4).toString('hex')}`;
 
-export const summaryOf = ({ run, wall, fromUs, untilUs }: Head): RunSummary => ({
-  id: run.id,
-  startedUs: wallTimeAt(wall, fromUs),
-  lengthUs: untilUs - fromUs,
-});
+export interface ListedRun {
+  readonly head: Head;
+  readonly summary: RunSummary;
+}
+
+/** What the directory says of a run's file, together with its draft if it has one. */
+interface Entry {
+  readonly id: string;
+  readonly bytes: number;
+  readonly writtenMs: number;
+}
 
 /** No method throws: a run that cannot be read counts as absent. */
 export class RunFolder {
   readonly path: string;
+  /** The last list. A file is read again only if it has changed. */
+  #listed: readonly (ListedRun & Entry)[] = [];
 
   constructor(path: string) {
     this.path = path;
@@ -34,43 +47,72 @@ export class RunFolder {
   }
 
   /** Newest first. */
-  async listHeads(): Promise<readonly Head[]> {
-    const heads: Head[] = [];
-    for (const id of await this.#listIds()) {
-      const head = findLastHead(await this.#readBytes(id));
-      if (head?.run.id === id) heads.push(head);
+  async list(exceptId?: string): Promise<readonly ListedRun[]> {
+    const listed: (ListedRun & Entry)[] = [];
+    for (const entry of await this.#listEntries(exceptId)) {
+      const known = this.#listed.find(
+        ({ id, bytes, writtenMs }) => id === entry.id && bytes === entry.bytes && writtenMs === entry.writtenMs,
+      );
+      const run = known ?? (await this.#skim(entry.id));
+      if (run !== undefined) listed.push({ ...run, ...entry });
     }
-    return heads;
+    this.#listed = listed;
+    return listed;
   }
 
   async read(id: string): Promise<RunFile | undefined> {
     return parseRunFile(`${await this.#readBytes(id)}`);
   }
 
-  /** Removes the oldest runs, but never the one with this id. Returns their ids. */
-  async makeRoomFor(id: string): Promise<readonly string[]> {
-    const oldest = (await this.#listIds()).filter((other) => other !== id).slice(maxRuns - 1);
-    for (const file of oldest.map((other) => this.fileOf(other)))
-      for (const path of [file, `${file}.new`]) await rm(path, { force: true }).catch(() => undefined);
-    return oldest;
+  /**
+   * Removes runs until the one with this id can grow to its full size. Those that were written last are kept first,
+   * so a run that another console still writes stays, however long ago it began.
+   */
+  async makeRoomFor(id: string): Promise<void> {
+    const others = (await this.#listEntries(id)).toSorted((a, b) => b.writtenMs - a.writtenMs);
+    let freeRuns = maxRuns - 1;
+    let freeBytes = maxFolderBytes - maxFileBytes;
+    for (const other of others) {
+      if (freeRuns > 0 && other.bytes <= freeBytes) {
+        freeRuns -= 1;
+        freeBytes -= other.bytes;
+      } else await this.#remove(other.id);
+    }
   }
 
-  async #listIds(): Promise<readonly string[]> {
+  async #remove(id: string): Promise<void> {
+    for (const path of this.#pathsOf(id)) await rm(path, { force: true }).catch(() => undefined);
+  }
+
+  #pathsOf(id: string): readonly string[] {
+    return [this.fileOf(id), `${this.fileOf(id)}.new`];
+  }
+
+  /** Newest first. */
+  async #listEntries(exceptId: string | undefined): Promise<readonly Entry[]> {
     const names = await readdir(this.path).catch(() => []);
-    return [...new Set(names.flatMap((name) => namePattern.exec(name)?.[1] ?? []))].sort().reverse();
+    const ids = [...new Set(names.flatMap((name) => namePattern.exec(name)?.[1] ?? []))].sort().reverse();
+    return Promise.all(ids.filter((id) => id !== exceptId).map((id) => this.#readEntry(id)));
+  }
+
+  async #readEntry(id: string): Promise<Entry> {
+    const files = (await Promise.all(this.#pathsOf(id).map((path) => stat(path).catch(() => [])))).flat();
+    return {
+      id,
+      bytes: files.reduce((sum, { size }) => sum + size, 0),
+      writtenMs: Math.max(0, ...files.map(({ mtimeMs }) => mtimeMs)),
+    };
+  }
+
+  async #skim(id: string): Promise<ListedRun | undefined> {
+    const file = skimRunFile(await this.#readBytes(id));
+    if (file?.head.run.id !== id) return undefined;
+    const { wall, fromUs, untilUs } = file.head;
+    const times = { startedUs: wallTimeAt(wall, fromUs), lengthUs: untilUs - fromUs };
+    return { head: file.head, summary: { id, ...times, ...summariseRun(toClusterJournal(file)) } };
   }
 
   #readBytes(id: string): Promise<Buffer> {
     return readFile(this.fileOf(id)).catch(() => Buffer.alloc(0));
   }
-}
-
-function findLastHead(bytes: Buffer): Head | undefined {
-  for (let end = bytes.lastIndexOf('\n'); end > 0; ) {
-    const start = bytes.lastIndexOf('\n', end - 1);
-    const head = parseHead(bytes.toString('utf8', start + 1, end));
-    if (head !== undefined) return head;
-    end = start;
-  }
-  return undefined;
 }

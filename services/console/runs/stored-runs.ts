@@ -10,7 +10,7 @@ import { describeFileError } from '../../common/files.ts';
 import type { WallAnchor } from '../../common/wall-anchor.ts';
 import type { Config } from '../config.ts';
 import { type Head, type RunFacts, type RunFile, toClusterJournal } from './format.ts';
-import { RunFolder, summaryOf } from './run-folder.ts';
+import { RunFolder } from './run-folder.ts';
 import { RunWriter } from './run-writer.ts';
 
 /** After this time the console starts without its last run. */
@@ -19,10 +19,10 @@ const intervalsUs = { normal: 1_000_000, afterFailure: 10_000_000 };
 
 type Settings = Pick<Config, 'cluster' | 'recorded' | 'runtime' | 'access'>;
 
-/** The runs before the present one, as far as the client may see them. */
+/** The folder's runs except the present one, as far as the client may see them. */
 export interface EarlierRuns {
   /** Newest first. */
-  list(isOperator: boolean): readonly RunSummary[];
+  list(isOperator: boolean): Promise<readonly RunSummary[]>;
   read(id: string, isOperator: boolean): Promise<ClusterJournal | undefined>;
 }
 
@@ -33,11 +33,13 @@ export class StoredRuns {
   readonly #facts: Omit<RunFacts, 'wall'>;
   readonly #wall: WallAnchor;
   readonly #warn: (message: string) => void;
-  #heads: readonly Head[] = [];
+  /** The head of the run that this console may continue. */
+  #last: Head | undefined;
   #writer: RunWriter | undefined;
   #writing: Promise<void> | undefined;
   #dueUs = 0;
   #hasFailed = false;
+  #hasWarned = false;
   /** Requests share a run as long as one of them needs it, and read one file at a time. This limits their memory. */
   readonly #opened = new Map<string, WeakRef<ClusterJournal>>();
   #reading: Promise<unknown> = Promise.resolve();
@@ -63,23 +65,22 @@ export class StoredRuns {
   /** Returns the last run of this cluster's configuration. Call this once, at the start. */
   open(): Promise<RunFile | undefined> {
     const readLast = async (): Promise<RunFile | undefined> => {
-      this.#heads = await this.#folder.listHeads();
-      const head = this.#heads.find(({ cluster }) => cluster === this.#facts.cluster);
-      return head && this.#folder.read(head.run.id);
+      this.#last = (await this.#folder.list()).find(({ head }) => head.cluster === this.#facts.cluster)?.head;
+      return this.#last && this.#folder.read(this.#last.run.id);
     };
     return Promise.race([readLast(), sleep(readWithinMs, undefined, { ref: false })]);
   }
 
   /** A viewer sees only the runs that had the same viewer token and the same host names. */
   earlierThan(monitor: Pick<Monitor, 'journal'>): EarlierRuns {
-    const listHeads = (isOperator: boolean): readonly Head[] =>
-      this.#heads.filter(
-        ({ run, audience }) => run.id !== monitor.journal.run?.id && (isOperator || audience === this.#facts.audience),
-      );
+    const list = async (isOperator: boolean): Promise<readonly RunSummary[]> => {
+      const runs = await this.#inTurn(() => this.#folder.list(monitor.journal.run?.id));
+      return runs.filter(({ head }) => isOperator || head.audience === this.#facts.audience).map((run) => run.summary);
+    };
     return {
-      list: (isOperator) => listHeads(isOperator).map(summaryOf),
+      list,
       read: async (id, isOperator) =>
-        listHeads(isOperator).some(({ run }) => run.id === id) ? this.#read(id) : undefined,
+        (await list(isOperator)).some((run) => run.id === id) ? this.#inTurn(() => this.#read(id)) : undefined,
     };
   }
 
@@ -103,11 +104,9 @@ export class StoredRuns {
     if (run === undefined) return;
     if (this.#writer === undefined) {
       const { id } = run;
-      const earlier = this.#heads.find((head) => head.run.id === id);
-      if (earlier !== undefined) this.#wall.continueFrom(earlier.wall, earlier.untilUs);
+      if (this.#last?.run.id === id) this.#wall.continueFrom(this.#last.wall, this.#last.untilUs);
       this.#writer = new RunWriter(this.#folder.fileOf(id));
-      const removed = await this.#folder.makeRoomFor(id);
-      this.#heads = this.#heads.filter((head) => !removed.includes(head.run.id));
+      await this.#folder.makeRoomFor(id);
     }
     try {
       // The monitor has gone on meanwhile.
@@ -119,24 +118,29 @@ export class StoredRuns {
         });
       this.#hasFailed = false;
     } catch (error) {
-      if (!this.#hasFailed)
+      // A disk that is nearly full takes some writes, and refuses others.
+      if (!this.#hasWarned)
         this.#warn(
           `the run cannot be stored, because ${this.#folder.path} ${describeFileError(error)}. Save its report before you stop the cluster`,
         );
+      this.#hasWarned = true;
       this.#hasFailed = true;
     }
   }
 
-  #read(id: string): Promise<ClusterJournal | undefined> {
-    const reading = this.#reading.then(async () => {
-      const opened = this.#opened.get(id)?.deref();
-      if (opened !== undefined) return opened;
-      const file = await this.#folder.read(id);
-      const run = file && toClusterJournal(file);
-      if (run !== undefined) this.#opened.set(id, new WeakRef(run));
-      return run;
-    });
-    this.#reading = reading.then(() => undefined);
+  async #read(id: string): Promise<ClusterJournal | undefined> {
+    const opened = this.#opened.get(id)?.deref();
+    if (opened !== undefined) return opened;
+    const file = await this.#folder.read(id);
+    const run = file && toClusterJournal(file);
+    if (run !== undefined) this.#opened.set(id, new WeakRef(run));
+    return run;
+  }
+
+  #inTurn<Result>(read: () => Promise<Result>): Promise<Result> {
+    const reading = this.#reading.then(read);
+    const forget = (): undefined => undefined;
+    this.#reading = reading.then(forget, forget);
     return reading;
   }
 }

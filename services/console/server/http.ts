@@ -137,8 +137,8 @@ export function createApp(
     response.json(since === 0 ? { ...found, run: monitor.runInfo, completeUntilUs: monitor.snapshot.atUs } : found);
   });
   const isOperator = (request: Request): boolean => mayCommand(access, bearerTokenOf(request.headers));
-  app.get('/api/runs', requireViewer, (request, response) => {
-    response.json(earlierRuns?.list(isOperator(request)) ?? []);
+  app.get('/api/runs', requireViewer, async (request, response) => {
+    response.json((await earlierRuns?.list(isOperator(request))) ?? []);
   });
   const presentRun = (): ClusterJournal => ({
     journal: monitor.journal,

@@ -3,9 +3,10 @@
 import { readFileSync, statSync } from 'node:fs';
 import { pluralise } from '../../../shared/core/text/plural.ts';
 import { createCheckedFilter } from '../../../shared/histories/replay/inferred-events.ts';
-import type { ClusterJournal } from '../../../shared/monitor/frames/stored-runs.ts';
+import type { ClusterJournal, RunSummary } from '../../../shared/monitor/frames/stored-runs.ts';
 import { firstSetupOf, RunJournal } from '../../../shared/monitor/journal/run-journal.ts';
 import { describeMissing } from '../../../shared/monitor/sentences/gaps.ts';
+import { describeRun, runStartFormat } from '../../../shared/monitor/sentences/run-summary.ts';
 import { type HistoryEvent, isCommandNote } from '../../../shared/runtime/history.ts';
 import { endOf } from '../../../shared/scenarios/scenario.ts';
 import { writeRecord } from '../../../shared/teaching/exercises/record.ts';
@@ -28,13 +29,20 @@ export interface RunFlags extends ClusterFlags {
 
 const reportedRunOf = ({ journal, ...cluster }: ClusterJournal): ReportedRun => captureRun(journal, cluster);
 
+const describeEarlierRun = (run: RunSummary): string =>
+  describeRun(run, new Date(run.startedUs / 1e3).toLocaleString('en-GB', runStartFormat));
+
 async function findEarlierRun(endpoint: ConsoleEndpoint, previous: number): Promise<string> {
   const runs = await fetchEarlierRuns(endpoint);
+  if (runs.length === 0) throw new Failure('the console has no earlier run');
   const run = runs[previous - 1];
-  if (run !== undefined) return run.id;
-  throw new Failure(
-    `the console has ${runs.length === 0 ? 'no earlier run' : `only ${pluralise(runs.length, 'earlier run')}`}`,
-  );
+  if (run === undefined) {
+    const lines = runs.map((one, i) => `${`${i + 1}`.padStart(4)}  ${describeEarlierRun(one)}`);
+    throw new Failure([`the console has only ${pluralise(runs.length, 'earlier run')}:`, ...lines].join('\n'));
+  }
+  // A script may take any text on standard error as a warning.
+  if (process.stderr.isTTY) console.error(`Run: ${describeEarlierRun(run)}`);
+  return run.id;
 }
 
 async function fetchRun({ previous, ...flags }: RunFlags): Promise<ReportedRun> {

@@ -4,7 +4,15 @@ import type { WallClock } from '../../core/wall-clock.ts';
 import { Journal, type JournalUpdate } from '../facts/journal.ts';
 import type { HelloFrame, RuntimeName, SetupView } from './live-frames.ts';
 
-export interface RunSummary {
+export interface RunContents {
+  readonly members: number;
+  /** The titles for the clocks, the election and the lock, such as `Bully then Ring` after a switch. */
+  readonly algorithms: readonly string[];
+  readonly firstFaults: readonly string[];
+  readonly faultCount: number;
+}
+
+export interface RunSummary extends RunContents {
   readonly id: string;
   /** In microseconds since 1970. */
   readonly startedUs: number;

@@ -1,6 +1,7 @@
 /** The Overview's report, of a console that is stopped before the student saves. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Route } from 'playwright-core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { seriousViolationsOn } from '../../helpers/browser/accessibility.ts';
 import { openPage, startChromium } from '../../helpers/browser/chromium.ts';
@@ -62,6 +63,42 @@ it('saves the same files as the command, keeps the choices over a reload, and ne
   await dialog.locator('details[open] img').waitFor();
   const [svg] = await Promise.all([page.waitForEvent('download'), dialog.locator('details[open] button').click()]);
   expect(svg.suggestedFilename()).toMatch(/^election-\d+\.svg$/);
+});
+
+it('says that the list or a run is loading or has failed, and tries again', async () => {
+  const lab = await startSimulated({ timeline: [{ at: 6e6, verb: 'kill', node: 'master' }] }, 12);
+  const browser = await startChromium();
+  onTestFinished(async () => {
+    await browser.close();
+    await lab.stop();
+  });
+  lab.freeze();
+  const { page } = await openPage(browser, { viewport: { width: 1366, height: 768 } });
+  page.setDefaultTimeout(60_000);
+  const requests: Route[] = [];
+  await page.route(/api\/(?:runs|journal)/, (route) => void requests.push(route));
+  const nextRequest = () => vi.waitUntil(() => requests.shift(), { timeout: 60_000 });
+  const dialog = page.getByRole('dialog');
+  async function tryAgainAfter(text: RegExp): Promise<Route> {
+    await dialog.getByRole('status').filter({ hasText: text }).getByRole('button', { name: 'Try again' }).click();
+    return nextRequest();
+  }
+
+  await page.goto(lab.url);
+  await page.getByRole('heading', { name: /sols won/ }).waitFor();
+  await page.getByRole('button', { name: 'Save a report' }).click();
+  const unanswered = await nextRequest();
+  await (await tryAgainAfter(/Loading/)).fulfill({ status: 503 });
+  const summary = { members: 3, algorithms: ['Cristian'], firstFaults: ['<b> crashed'], faultCount: 1 };
+  await (await tryAgainAfter(/503/)).fulfill({ json: [{ id: 'old', startedUs: 0, lengthUs: 5e6, ...summary }] });
+  await dialog.getByRole('option', { name: /3 members.*Cristian.*<b> crashed/ }).waitFor({ state: 'attached' });
+  await unanswered.abort();
+
+  await dialog.getByRole('combobox', { name: 'Run' }).selectOption('old');
+  await (await nextRequest()).abort();
+  await (await tryAgainAfter(/not responding/)).continue({ url: new URL('/api/journal', lab.url).href });
+  await dialog.getByText(/sols won/).waitFor();
+  expect(await dialog.getByRole('button', { name: 'Try again' }).count()).toBe(0);
 });
 
 it('keeps the note of a simulated run for a new tab, until the work is removed', async () => {

@@ -14,7 +14,7 @@ import { choicesOf, type PageRun } from './page-run.ts';
 import { RunChooser, useRunChoice } from './run-chooser.tsx';
 
 adoptStyles(`
-.ask:has(.report-parts) { width: min(92vw, 54em); }
+.ask:has(.report-parts, .run-chooser) { width: min(92vw, 54em); }
 .report-parts { max-height: max(12em, 100vh - 27em); overflow-y: auto; border-block: 1px solid var(--edge); }
 .report-parts > div { display: grid; grid-template-columns: 2em minmax(0, 1fr); align-items: baseline; padding: 4px; }
 .report-parts details { grid-column: 2; }
@@ -113,7 +113,7 @@ function Parts({ run }: { readonly run: PageRun }) {
 
 function OpenReport() {
   const choice = useRunChoice();
-  const { run, status } = choice;
+  const { run, isPresent } = choice;
   return (
     <ReportDialog
       heading={reportTitle}
@@ -122,7 +122,9 @@ function OpenReport() {
     >
       <RunChooser {...choice} />
       <p class="soft" role="status">
-        {run ? 'Click a line to write a note, or to save its picture or numbers.' : status}
+        {run
+          ? 'Click a line to write a note, or to save its picture or numbers.'
+          : isPresent && 'Nothing has happened yet.'}
       </p>
       {run && <Parts key={run.id} run={run} />}
     </ReportDialog>

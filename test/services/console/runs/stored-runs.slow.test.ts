@@ -1,5 +1,5 @@
 /** Which runs a console keeps, continues and shows, and what a bad disk costs it. */
-import fs, { readdirSync, writeFileSync } from 'node:fs';
+import fs, { readdirSync, rmSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -11,6 +11,16 @@ import { temporaryFolder } from '../../../helpers/run-command.ts';
 import { WatchedCluster } from '../../../helpers/swarm/watched-cluster.ts';
 
 let count = 0;
+
+function spyOnDisk(name) {
+  const spy = vi.spyOn(fs.promises, name);
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+  return spy;
+}
 
 /** Starts a cluster and its console. With `cluster`, it starts only a console. */
 async function start(folder, { viewerToken, hosts = [], recorded = {}, cluster, wall = new WallAnchor() } = {}) {
@@ -36,17 +46,65 @@ async function store(folder, options) {
   return { ...started, id: started.monitor.journal.run.id };
 }
 
-it('keeps five runs, lists the earlier ones newest first, and leaves other files alone', async () => {
+const listIds = async ({ earlier }, isOperator = true) => (await earlier.list(isOperator)).map(({ id }) => id);
+
+/** Adds files of these sizes, oldest first, and returns their names. */
+function addFiles(folder, sizesMiB) {
+  return sizesMiB.map((size) => {
+    count += 1;
+    const name = `${newRunId(new Date(count * 1_000))}.jsonl`;
+    writeFileSync(join(folder, name), '');
+    truncateSync(join(folder, name), size * 2 ** 20);
+    utimesSync(join(folder, name), count, count);
+    return name;
+  });
+}
+
+it('keeps 20 runs, lists the earlier ones newest first, and leaves other files alone', async () => {
   const folder = temporaryFolder();
   writeFileSync(join(folder, 'mine.jsonl'), '');
   const stored = [];
-  for (let i = 0; i < 7; i += 1) stored.push(await store(folder));
+  for (let i = 0; i < 22; i += 1) stored.push(await store(folder));
   const ids = stored.map(({ id }) => id);
   expect(readdirSync(folder).sort()).toEqual([...ids.slice(2).map((id) => `${id}.jsonl`), 'mine.jsonl']);
   const { earlier } = stored.at(-1);
-  expect(earlier.list(false).map(({ id }) => id)).toEqual(ids.slice(2, -1).reverse());
+  expect(await listIds({ earlier }, false)).toEqual(ids.slice(2, -1).reverse());
   expect((await earlier.read(ids[2], false)).journal.changes).toMatchObject([{ kind: 'started' }]);
   for (const id of [ids[1], 'mine', '../mine']) expect(await earlier.read(id, true)).toBeUndefined();
+});
+
+it.each([
+  { sizesMiB: [16, 16, 16, 16, 16], kept: [1, 2, 3, 4] },
+  { sizesMiB: [1, 1, 16, 16, 16, 16, 1], kept: [0, 1, 3, 4, 5, 6] },
+])('leaves room for a full run within 80 MiB, beside $sizesMiB', async ({ sizesMiB, kept }) => {
+  const folder = temporaryFolder();
+  const names = addFiles(folder, sizesMiB);
+  const { id } = await store(folder);
+  expect(readdirSync(folder).sort()).toEqual([...kept.map((i) => names[i]), `${id}.jsonl`]);
+});
+
+it('shares its folder with a cluster that has run for longer than 20 others', async () => {
+  const folder = temporaryFolder();
+  const first = await store(folder);
+  const [oldest] = addFiles(folder, Array(19).fill(0));
+  const second = await store(folder, { recorded: { clock: 'cristian' } });
+  expect(readdirSync(folder)).not.toContain(oldest);
+  expect([await listIds(first), await listIds(second)]).toEqual([[second.id], [first.id]]);
+
+  first.cluster.after(1, () => first.cluster.kill(5));
+  first.cluster.run(5);
+  await first.runs.close(first.monitor);
+  expect(await second.earlier.list(true)).toMatchObject([{ members: 5, firstFaults: ['master crashed'] }]);
+  rmSync(join(folder, `${second.id}.jsonl`));
+  expect([await listIds(first), first.warnings, second.warnings]).toEqual([[], [], []]);
+});
+
+it('reads no file for a second list', async () => {
+  const folder = temporaryFolder();
+  const { id } = await store(folder);
+  const started = await start(folder);
+  const reading = spyOnDisk('readFile');
+  expect([await listIds(started), reading.mock.calls]).toEqual([[id], []]);
 });
 
 it.each([
@@ -58,7 +116,7 @@ it.each([
   const folder = temporaryFolder();
   const { id } = await store(folder, before);
   const { earlier } = await start(folder, now);
-  expect([earlier.list(false).length, earlier.list(true).length]).toEqual([Number(isShown), 1]);
+  expect([await listIds({ earlier }, false), await listIds({ earlier })]).toEqual([isShown ? [id] : [], [id]]);
   expect([await earlier.read(id, false), await earlier.read(id, true)].map(Boolean)).toEqual([isShown, true]);
 });
 
@@ -76,7 +134,7 @@ it('keeps the times of day of a run if the computer slept between its consoles',
   const wallUs = wall.now() - 3_600e6;
   const { cluster, id } = await store(folder, { wall: { now: () => wallUs, jumps: [] } });
   const next = await store(folder, { cluster, wall });
-  expect([next.id, next.earlier.list(true)]).toEqual([id, []]);
+  expect([next.id, await listIds(next)]).toEqual([id, []]);
   const timeAt = (atUs) => wallTimeAt({ wallUs: wall.now(), wallJumps: wall.jumps }, atUs) - atUs;
   expect([timeAt(1e6), timeAt(5e6)].map((us) => Math.round((us - wallUs) / 1e6) + 0)).toEqual([0, 3_600]);
 });
@@ -89,19 +147,23 @@ it('warns once if its folder cannot be used', async () => {
   expect(warnings).toEqual([expect.stringContaining(`${file} is not a directory`)]);
 });
 
+it.each(['ENOSPC', 'EROFS'])('warns once if the disk refuses with %s now and then', async (code) => {
+  const { runs, monitor, warnings } = await store(temporaryFolder());
+  const writing = spyOnDisk('writeFile');
+  for (let i = 0; i < 2; i += 1) {
+    writing.mockRejectedValueOnce(Object.assign(new Error(code), { code }));
+    await runs.close(monitor);
+    await runs.close(monitor);
+  }
+  expect([writing.mock.calls.length, warnings.length]).toEqual([4, 1]);
+});
+
 it('starts no second write while the disk is slow, and then writes all that it has missed', async () => {
   const folder = temporaryFolder();
   const { runs, monitor, cluster } = await start(folder);
   const { writeFile } = fs.promises;
   const disk = Promise.withResolvers();
-  const slow = vi
-    .spyOn(fs.promises, 'writeFile')
-    .mockImplementation((...args) => disk.promise.then(() => writeFile(...args)));
-  syncBuiltinESMExports();
-  onTestFinished(() => {
-    slow.mockRestore();
-    syncBuiltinESMExports();
-  });
+  const slow = spyOnDisk('writeFile').mockImplementation((...args) => disk.promise.then(() => writeFile(...args)));
   cluster.onTick = () => runs.update(monitor, cluster.sim.now());
   cluster.run(1);
   await expect.poll(() => slow.mock.calls.length).toBe(1);

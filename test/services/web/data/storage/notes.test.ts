@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { maxRuns } from '../../../../../services/console/runs/run-folder.ts';
 import { hasNotes, notesOf } from '../../../../../services/web/data/storage/notes.ts';
 import { pageOn, storageOf } from '../../../../helpers/unit/storage.ts';
 
@@ -35,6 +36,12 @@ it('keeps the 50 runs that were changed last', () => {
   const page = pageOn(storageOf());
   for (const id of [0, 1, 0, ...Array.from({ length: 49 }, (_, i) => i + 2)]) choose(notesOf(page, `${id}`));
   expect(['0', '1', '2'].map((id) => notesOf(page, id).noteOf(election))).toEqual(['4 < 5', '', '4 < 5']);
+});
+
+it('keeps the notes of as many runs as the console stores', () => {
+  const page = pageOn(storageOf());
+  for (let id = 0; id < maxRuns; id += 1) choose(notesOf(page, `${id}`));
+  expect(notesOf(page, '0').noteOf(election)).toBe('4 < 5');
 });
 
 it.each(['{', 'null', '{"version":2,"runs":[7,{"id":"first"}]}'])('starts again if it finds %s', (text) => {
