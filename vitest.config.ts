@@ -12,6 +12,9 @@
  */
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import { useTemporaryRuns } from './tools/temporary-runs.ts';
+
+useTemporaryRuns();
 
 const cores = Math.min(4, availableParallelism());
 

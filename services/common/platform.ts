@@ -35,6 +35,13 @@ export function findCacheFolder(): string {
   return join(chosen || join(homedir(), platform === 'darwin' ? 'Library/Caches' : '.cache'), 'lockstep');
 }
 
+/** Lockstep's folder in the user's application data. It need not exist. Throws for a user without a home folder. */
+export function findDataFolder(): string {
+  const chosen = process.env.XDG_DATA_HOME || (isWindows && process.env.LOCALAPPDATA);
+  const usual = platform === 'darwin' ? 'Library/Application Support' : '.local/share';
+  return resolve(chosen || join(homedir(), usual), 'lockstep');
+}
+
 /** The program and the first arguments that open a URL in the default browser. */
 export const browserOpener: readonly [program: string, ...args: string[]] = isWindows
   ? ['rundll32', 'url.dll,FileProtocolHandler']

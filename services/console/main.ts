@@ -64,8 +64,11 @@ async function run(config: Config): Promise<void> {
   const printer = new Printer(1);
   const log = createLog('console', config.logLevel, config.logFormat);
   const wall = new WallAnchor();
-  const storedRuns =
-    config.runsDir === undefined ? undefined : new StoredRuns(config.runsDir, config, wall, (text) => log.warn(text));
+  const warnUser = (text: string): void => {
+    log.warn(text);
+    launcher?.warn(text);
+  };
+  const storedRuns = config.runsDir === undefined ? undefined : new StoredRuns(config.runsDir, config, wall, warnUser);
   const monitor = new Monitor(cluster, runtime, config.clocks, config.election, config.mutex, {
     origin: { release: version, config: config.recorded },
     faults: config.faults,

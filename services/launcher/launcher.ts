@@ -25,7 +25,7 @@ import { packageFolder } from '../common/package.ts';
 import { hasSignals } from '../common/platform.ts';
 import { removeTemporaryFolder } from '../common/user-files/temporary-folder.ts';
 import { readConfig as readConsoleConfig } from '../console/config.ts';
-import type { DoneMessage } from '../console/control/launcher-channel.ts';
+import type { DoneMessage, WarningMessage } from '../console/control/launcher-channel.ts';
 import { type Child, type ExitStatus, startChild } from './child.ts';
 import type { LabNode } from './cluster.ts';
 import { serveConsoleRequests } from './console-requests.ts';
@@ -51,6 +51,8 @@ export interface LaunchOptions extends LaunchSettings {
   readonly ports: Ports;
   /** Called when a process exits unexpectedly. The others keep running. */
   readonly onUnexpectedExit?: ((exit: UnexpectedExit) => void) | undefined;
+  /** Called when a console cannot store its run. */
+  readonly onWarning?: ((text: string) => void) | undefined;
 }
 
 export interface UnexpectedExit extends ExitStatus {
@@ -97,7 +99,9 @@ export class Launcher {
   readonly consoleUrl: string;
   /** The console's URL for browsers, which may be on another machine. */
   readonly publicUrl: string;
+  readonly runsDir: LaunchOptions['runsDir'];
   readonly #home: string;
+  readonly #onWarning: LaunchOptions['onWarning'];
   readonly #onUnexpectedExit: LaunchOptions['onUnexpectedExit'];
   readonly #programs: ReadonlyMap<string, ManagedProcess>;
   readonly #rotation = setInterval(() => {
@@ -114,6 +118,8 @@ export class Launcher {
   constructor(options: LaunchOptions, home: string, ports: Ports) {
     this.nodes = options.nodes;
     this.#onUnexpectedExit = options.onUnexpectedExit;
+    this.#onWarning = options.onWarning;
+    this.runsDir = options.runsDir;
     this.#home = home;
     this.workspace = {
       folder: mkdtempSync(join(home, `cluster-${process.pid}-`)),
@@ -282,7 +288,11 @@ export class Launcher {
     const spawnChild = (): Child => {
       const env = { NODE_COMPILE_CACHE: join(this.#home, 'compiled'), ...process.env, ...environment };
       const requests = serveConsoleRequests(this.control, (message) => child.send(message));
-      const child = startChild({ name, script, env, logFile }, requests.handleMessage);
+      const child = startChild({ name, script, env, logFile }, (message) => {
+        const warning = message as WarningMessage;
+        if (warning.type === 'warning') this.#onWarning?.(warning.text);
+        else requests.handleMessage(message);
+      });
       void child.exited.then(async (ended) => {
         requests.handleClose();
         // If the process never listened, `waitUntilListening` reports a failed start, so this exit is not reported as

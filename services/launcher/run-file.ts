@@ -50,9 +50,6 @@ export function privateFolder(): string {
   return folder;
 }
 
-/** The folder in which `up` keeps its last runs. Clusters on different ports do not share it. */
-export const runsFolderOf = (consolePort: number): string => join(privateFolder(), `runs-${consolePort}`);
-
 export const runFileIn = (clusterFolder: string): string => join(clusterFolder, 'run.json');
 
 /** Returns this user's running clusters, newest first. */

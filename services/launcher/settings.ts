@@ -27,7 +27,7 @@ const variables: ReadonlyMap<string, Variable> = new Map(
 /** `environment.ts` gives each process its own value of these, so a value from the user would have no effect. */
 export const launcherVariables: readonly string[] = [
   ...['CLUSTER', 'NODE_ID', 'NODE_NAME', 'KEY_FILE', 'STATE_DIR', 'LISTEN_HOST', 'OFFSET_MS', 'DRIFT_PPM', 'NTP_PORT'],
-  ...['RUNTIME', 'METRICS_PORT', 'OPERATOR_TOKEN', 'RUNS_DIR'],
+  ...['RUNTIME', 'METRICS_PORT', 'OPERATOR_TOKEN'],
 ];
 
 /** Only docker-compose.yml reads these. */

@@ -19,9 +19,16 @@ export interface DoneMessage extends Result {
   readonly lasts?: Duration | undefined;
 }
 
+/** A warning for the terminal, because the console's log goes to a file. */
+export interface WarningMessage {
+  readonly type: 'warning';
+  readonly text: string;
+}
+
 export interface LauncherChannel {
   readonly act: RunProcessCommand;
   ready(): void;
+  warn(text: string): void;
 }
 
 /** Returns `undefined` if no launcher started this process. */
@@ -37,5 +44,9 @@ export function connectToLauncher(
     if ((message as { readonly type?: unknown }).type === 'done') onDone(message as DoneMessage);
     else handleMessage(message);
   });
-  return { act, ready: () => void send({ type: 'ready' }) };
+  return {
+    act,
+    ready: () => void send({ type: 'ready' }),
+    warn: (text) => void send({ type: 'warning', text } satisfies WarningMessage),
+  };
 }

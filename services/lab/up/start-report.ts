@@ -18,6 +18,9 @@ export async function formatStartReport(
     '',
     `  Ready in ${describeDuration(totalMs * 1_000, 100_000)}`,
     ...formatUrlLines({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token }),
+    ...(launcher.runsDir === undefined
+      ? []
+      : [`  Stored runs   ${launcher.runsDir}   (delete this folder to remove them)`]),
     ...(details ? ntpLines(launcher, state.leader) : []),
     formatLeaderLine(state, state.spreadUs),
     suggestFirstCommand(),
@@ -58,6 +61,7 @@ export const describeCluster = (launcher: Launcher, totalMs: number): object => 
   consoleUrl: launcher.consoleUrl,
   token: launcher.workspace.token,
   folder: launcher.workspace.folder,
+  runsFolder: launcher.runsDir ?? null,
   nodes: launcher.nodes.map(({ id, name, role }) => {
     const port = portOf(launcher.ports, id);
     return { id, name, role, port, ntpPort: port, pid: launcher.pidOf(name) };

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { CommandRequest, CommandResponse } from '../../../services/web/data/connection/api.ts';
 import type { ConsoleEvent, StateView } from '../../../shared/monitor/frames/live-frames.ts';
+import { useTemporaryRuns } from '../../../tools/temporary-runs.ts';
 
 export interface Lab {
   /** The URL of the web UI, with the operator token. */
@@ -27,6 +28,7 @@ interface Started {
 
 /** `options` are passed to `lockstep up`. */
 export async function startLab(...options: readonly string[]): Promise<Lab> {
+  useTemporaryRuns();
   const defaults = ['--json', '--port-base', '0', '--console-port', '0', '--seed', '7'];
   const child = spawn(process.execPath, ['services/lab/lockstep.cjs', 'up', ...defaults, ...options], {
     stdio: ['ignore', 'pipe', 'pipe'],

@@ -1,17 +1,30 @@
 /** The record of a run under `lockstep up`, through a restart of the console and one of the whole cluster. */
-import { readdirSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
+import { formatPart } from '../../../services/console/runs/format.ts';
 import { fetchJournal } from '../../../services/lab/client/journal-client.ts';
 import { runLockstep, up } from '../../helpers/integration/lab/command-line.ts';
 import { hasFileModes } from '../../helpers/platform.ts';
+import { readReleasedLines } from '../../helpers/released-files.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
 
 const headingsIn = (html) => [...html.matchAll(/<h2>(\d+\. .*?)<\/h2>/g)].map(([, text]) => text);
 
+/** The sample is of a simulated cluster, so it needs the id of a real run. */
+function storeReleasedRun(folder) {
+  const id = '20200101T000000000Z-00000000';
+  const lines = readReleasedLines('0.16.0/stored-run.jsonl').map(({ crc, ...line }) =>
+    formatPart(line.run === undefined ? line : { ...line, run: { ...line.run, id } }),
+  );
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  writeFileSync(join(folder, `${id}.jsonl`), lines.join(''));
+}
+
 it('continues the run after a restart of the console, and exports it after one of the cluster', async () => {
   const folder = temporaryFolder();
-  const env = { TMPDIR: folder, TEMP: folder, SETTLE_MS: '0' };
+  const data = temporaryFolder();
+  const env = { TMPDIR: folder, TEMP: folder, XDG_DATA_HOME: data, RUNS_DIR: '', SETTLE_MS: '0' };
   const first = await up([], env);
   const lockstep = async (...args) => {
     const { out, err } = await runLockstep(args, env);
@@ -69,6 +82,10 @@ it('continues the run after a restart of the console, and exports it after one o
 
   first.signal('SIGINT');
   await first.finished;
+  // The temporary folder loses all that this cluster left, and has only a run of 0.16.0.
+  const privateFolder = dirname(first.folder);
+  rmSync(privateFolder, { recursive: true });
+  storeReleasedRun(join(privateFolder, 'runs-8080'));
   const second = await up([], env);
   await second.until(({ leader }) => leader === 'master');
   const elections = (html) => headingsIn(html).filter((heading) => heading.includes('Election'));
@@ -76,7 +93,29 @@ it('continues the run after a restart of the console, and exports it after one o
   expect(previous.slice(0, elections(report).length)).toEqual(elections(report));
   expect(previous.length).toBeGreaterThanOrEqual(4);
   await expect.poll(async () => (await fetchJournal(second)).journal.run?.gaps).toEqual([]);
-  const runs = join(dirname(first.folder), 'runs-0');
-  await expect.poll(() => readdirSync(runs).filter((name) => name.endsWith('.jsonl'))).toHaveLength(2);
+  expect(await lockstep('export', '--report', '--previous', '2')).toMatch(/master crashed.*sols crashed.*tapmi won/s);
+  expect((await runLockstep(['export', '--report', '--previous', '3'], env)).err).toMatch(
+    /1 .*5 members.*master crashed.*partitioned.*\n +2 .*master crashed.*sols crashed/,
+  );
+  const runs = second.runsFolder;
+  expect([runs, dirname(runs)]).toEqual([first.runsFolder, join(data, 'lockstep', 'runs')]);
+  await expect.poll(() => readdirSync(runs).filter((name) => name.endsWith('.jsonl'))).toHaveLength(3);
   if (hasFileModes) expect(statSync(runs).mode & 0o777).toBe(0o700);
 }, 180_000);
+
+it('warns once in the terminal if it cannot store the run, also with a second console', async () => {
+  const file = join(temporaryFolder(), 'file');
+  writeFileSync(file, '');
+  const cluster = await up(['--nodes', '1'], { XDG_DATA_HOME: file, RUNS_DIR: '' });
+  const countLogged = () =>
+    readFileSync(join(cluster.folder, 'console.log'), 'utf8').split('cannot be stored').length - 1;
+  await expect.poll(countLogged).toBe(1);
+  expect(await cluster.lockstep('restart', 'console')).toMatchObject({ code: 0 });
+  await expect.poll(countLogged).toBe(2);
+  await cluster.until(({ leader }) => leader !== null);
+  cluster.signal('SIGINT');
+  const { err } = await cluster.finished;
+  expect(err.split('\n').filter((line) => line.includes('cannot be stored'))).toEqual([
+    expect.stringContaining(cluster.runsFolder),
+  ]);
+});

@@ -18,6 +18,7 @@ it('up prints the sum of the first round, and the command that it suggests kills
     out += text;
   });
   await expect.poll(() => out, { timeout: 60_000 }).toContain('every running clock is in sync');
+  expect(out).toContain(process.env.RUNS_DIR);
 
   const [, terms, total, mean] = /the mean is \((.+)\) \/ 5 = (\S+) \/ 5 = (\S+) ms/.exec(out) ?? expect.fail(out);
   const offsets = terms

@@ -107,7 +107,8 @@ it('knows which variables the launcher overrides', () => {
     consoleEnvironment(nodes, {}, workspace),
     ...nodes.map((node) => nodeEnvironment(node, nodes, {}, workspace)),
   ].flatMap(Object.keys);
-  expect(new Set(overridden)).toEqual(new Set([...launcherVariables, 'NODE_ENV', 'CONSOLE_PORT', 'PUBLIC_URL']));
+  const passedOn = ['CONSOLE_PORT', 'PUBLIC_URL', 'RUNS_DIR'];
+  expect(new Set(overridden)).toEqual(new Set([...launcherVariables, 'NODE_ENV', ...passedOn]));
 });
 
 it.each([

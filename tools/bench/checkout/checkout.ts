@@ -51,11 +51,11 @@ function describeCommit(cwd: string): string | null {
 }
 
 const systemVariable =
-  /^(?:PATH|PATHEXT|HOME|USER|USERNAME|USERPROFILE|SYSTEMROOT|PROGRAMFILES|(?:LOCAL)?APPDATA|TMPDIR|TEMP|TMP|LANG|SSH_AUTH_SOCK|(?:DOCKER|BUILDX|XDG)_\w+|\w+_PROXY)$/i;
+  /^(?:PATH|PATHEXT|HOME|USER|USERNAME|USERPROFILE|SYSTEMROOT|PROGRAMFILES|(?:LOCAL)?APPDATA|TMPDIR|TEMP|TMP|LANG|RUNS_DIR|SSH_AUTH_SOCK|(?:DOCKER|BUILDX|XDG)_\w+|\w+_PROXY)$/i;
 
 /**
  * Returns only the variables that the system and Docker need, so that no setting of Lockstep, Node or npm in the user's
- * shell changes a figure.
+ * shell changes a figure. RUNS_DIR is that of `useTemporaryRuns`.
  */
 export const systemEnvironment = (env: NodeJS.ProcessEnv = process.env): NodeJS.ProcessEnv =>
   Object.fromEntries(Object.entries(env).filter(([name]) => systemVariable.test(name)));

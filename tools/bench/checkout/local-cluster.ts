@@ -2,6 +2,7 @@
 import { waitForResult } from '../../../services/lab/client/wait.ts';
 import { type Child, startChild } from '../../../services/lab/runner/child.ts';
 import { parseJson } from '../../../shared/core/json.ts';
+import { useTemporaryRuns } from '../../temporary-runs.ts';
 import { type Checkout, commandFailure, startNode, systemEnvironment } from './checkout.ts';
 import type { Measuring } from './figures.ts';
 
@@ -16,6 +17,7 @@ export async function withLocalCluster(
   measure: (cluster: LocalCluster) => Promise<void>,
 ): Promise<void> {
   show('starting a cluster');
+  useTemporaryRuns();
   // Otherwise `up` might build the web UI during the measurement. A failed build matters only to a browser, which says so.
   await startChild('npm', ['run', '--silent', 'build:page'], { cwd: checkout.folder, env: systemEnvironment() }).result;
   const cluster = startNode(checkout, [checkout.entry, 'up', '--json', '--port-base', '0', '--console-port', '0']);

@@ -27,7 +27,7 @@ import { definedVariables, type LaunchSettings } from '../../../launcher/environ
 import { type Launcher, launch, type UnexpectedExit } from '../../../launcher/launcher.ts';
 import { requireWorkingProgram } from '../../../launcher/own-program.ts';
 import { defaultConsolePort, defaultPortBase, readPortVariable } from '../../../launcher/ports.ts';
-import { runsFolderOf } from '../../../launcher/run-file.ts';
+import { prepareRunsFolder } from '../../../launcher/runs-folder.ts';
 import { liveElectionTimeout, scaleIntervals } from '../../../launcher/scaled-intervals.ts';
 import { readSettings } from '../../../launcher/settings.ts';
 import { buildWebUi, webBuildState } from '../../../launcher/web-build.ts';
@@ -168,11 +168,18 @@ async function up({
   if (json !== true && webBuildState() !== 'current') console.log('Building the web UI…');
   const buildError = await buildWebUi();
   const began = performance.now();
+  const runsDir = prepareRunsFolder(settingOf(env, 'RUNS_DIR'));
+  // A console that is restarted repeats its warning.
+  const warnings = new Set<string>();
+  const warnOnce = (text: string): void => {
+    if (!warnings.has(text)) view.print([`Warning: ${text}.`]);
+    warnings.add(text);
+  };
   launcher = await launch({
     ...settings,
     nodes: hosts === undefined ? members : assignToHosts(members, hosts),
     ports,
-    runsDir: runsFolderOf(ports.console),
+    runsDir,
     // SETTLE_MS delays the first clock correction, so that the user has time to see the initial clock offsets.
     env: {
       SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000',
@@ -184,12 +191,14 @@ async function up({
       ...(hasProgram && { LOG_FORMAT: settingOf(env, 'LOG_FORMAT') ?? 'text' }),
     },
     onUnexpectedExit: (exit) => view.log(formatUnexpectedExit(exit)),
+    onWarning: warnOnce,
   });
 
   try {
     // The terminal's mode cannot be changed while output waits.
     view.bindKeys(launcher, () => stop(exitCodes.success));
     await view.showStart(launcher, performance.now() - began);
+    if (runsDir === undefined) warnOnce('the run will not be kept, because you have no home folder. Set RUNS_DIR');
     if (hasProgram && json !== true)
       view.print([`  What your program prints is in the .log files in ${launcher.workspace.folder}`, '']);
     if (buildError !== undefined) view.log(`the web UI could not be built: ${buildError}`);

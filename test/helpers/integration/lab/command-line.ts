@@ -57,6 +57,7 @@ export interface TestCluster {
   readonly url: string;
   readonly token: string;
   readonly folder: string;
+  readonly runsFolder: string;
   readonly nodes: readonly {
     readonly id: number;
     readonly name: string;
@@ -107,7 +108,7 @@ async function startCluster(
   });
   const started = JSON.parse(line) as { readonly ok: boolean } & Pick<
     TestCluster,
-    'consoleUrl' | 'url' | 'token' | 'folder' | 'nodes'
+    'consoleUrl' | 'url' | 'token' | 'folder' | 'runsFolder' | 'nodes'
   >;
   if (!started.ok) throw new Error(line);
   const state = (): Promise<StateView> => fetchState(started);
