@@ -65,13 +65,12 @@ export const runStartFormat = { day: 'numeric', month: 'short', hour: '2-digit',
 /** `10 Jan, 14:05 (2 min) · 5 members · Berkeley, Bully · master crashed` */
 export function describeRun(run: RunSummary, start: string): string {
   const { lengthUs, members, algorithms, firstFaults, faultCount } = run;
-  const moreFaults = faultCount - firstFaults.length;
   const parts = [
     `${start} (${describeDuration(lengthUs, 1_000_000)})`,
     pluralise(members, 'member'),
     algorithms.join(', '),
     ...(faultCount === 0 ? ['no faults'] : firstFaults),
-    moreFaults === 0 ? '' : pluralise(moreFaults, 'more fault'),
+    faultCount > firstFaults.length ? '…' : '',
   ];
   return parts.filter((part) => part !== '').join(' · ');
 }

@@ -11,9 +11,10 @@ import fs, {
   writeFileSync,
 } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
+import os from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { copyTemporaryRuns, runsFolderOf } from '../../../services/launcher/runs-folder.ts';
+import { copyTemporaryRuns, prepareRunsFolder, runsFolderOf } from '../../../services/launcher/runs-folder.ts';
 import { hasFileModes, hasJunctions } from '../../helpers/platform.ts';
 import { temporaryFolder } from '../../helpers/run-command.ts';
 
@@ -32,6 +33,19 @@ describe('the folder', () => {
     expect(dirname(first)).toBe(join(root, 'lockstep', 'runs'));
     expect(basename(first)).toMatch(/^my lab-[0-9a-f]{8}$/);
     expect(second).not.toBe(first);
+  });
+
+  it('is missing for a user without a home folder', () => {
+    vi.stubEnv('XDG_DATA_HOME', '').stubEnv('LOCALAPPDATA', '');
+    const homeless = vi.spyOn(os, 'homedir').mockImplementation(() => {
+      throw Object.assign(new Error('no home'), { syscall: 'uv_os_homedir' });
+    });
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      homeless.mockRestore();
+      syncBuiltinESMExports();
+    });
+    expect(prepareRunsFolder(undefined)).toBeUndefined();
   });
 
   it.runIf(hasJunctions)('is the same through a link', () => {

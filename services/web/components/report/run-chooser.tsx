@@ -20,7 +20,8 @@ adoptStyles(`
 .run-chooser { display: flex; flex-wrap: wrap; align-items: center; gap: 10px; }
 .run-chooser .field { flex: 1 1 20em; min-width: 0; }
 .run-chooser select { text-overflow: ellipsis; }
-.run-chooser p { margin: 0; }
+.run-chooser p { display: flex; align-items: center; gap: 10px; margin: 0; }
+.run-chooser button { flex: none; }
 `);
 
 /** A request to the console that has no answer yet, or has failed. */
@@ -133,7 +134,7 @@ export const RunChooser = ({ earlier, chosen, choose, unanswered }: RunChoice) =
       </Field>
       {unanswered && (
         <p role="status">
-          {unanswered.text}{' '}
+          {unanswered.text}
           <button type="button" onClick={unanswered.retry}>
             Try again
           </button>

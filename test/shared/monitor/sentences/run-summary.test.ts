@@ -27,7 +27,7 @@ it('gives the members, the algorithms and the first two faults', () => {
     [23, 'partitioned'],
   ]);
   expect(describeRun({ ...summary, lengthUs: 61.4e6 }, 'today')).toMatch(
-    /^today.*1 min 1 s.*2 members.*Berkeley, Bully.*mit crashed.*kmc was paused.*1 more fault$/,
+    /^today.*1 min 1 s.*2 members.*Berkeley, Bully.*mit crashed.*kmc was paused.*…$/,
   );
 });
 
