@@ -3,7 +3,7 @@
  * The page of a live cluster is loaded again as a simulation, and returns to its cluster afterwards.
  */
 
-import { computed, effect, untracked } from '@preact/signals';
+import { computed, effect, signal, untracked } from '@preact/signals';
 import { hasOpenedUrl } from '../data/playback/run-progress.ts';
 import { assignment, exerciseText, lessonName, openView, store, view } from '../data/state/model.ts';
 import { onNavigation, savedLesson, saveLesson } from '../data/state/navigation.ts';
@@ -46,10 +46,15 @@ function saveProgress({ lesson: { name }, index, predictions }: LessonProgress):
   saveLesson(JSON.stringify({ name, index, predictions } satisfies Saved));
 }
 
-async function startLesson(lesson: Lesson): Promise<void> {
+export const hasLoadFailed = signal(false);
+
+export async function startLesson(lesson: Lesson): Promise<void> {
   if (!isSimulated) return reopenWith(lessonQuery);
-  const simulate = await (await import('./simulated.ts')).prepareSimulation(lesson);
-  if (requestedLesson.peek() !== lesson) return;
+  hasLoadFailed.value = false;
+  const simulated = await import('./simulated.ts').catch(() => undefined);
+  hasLoadFailed.value = simulated === undefined;
+  const simulate = await simulated?.prepareSimulation(lesson);
+  if (simulate === undefined || requestedLesson.peek() !== lesson) return;
   const saved: Partial<Saved> = JSON.parse(savedLesson() ?? '{}');
   const { index = 0, predictions = {} } = saved.name === lesson.name ? saved : {};
   const { startUs } = lesson;

@@ -1,7 +1,7 @@
 /** The root of the web UI: the header, the current view, and the playback controls that the detailed views share. */
 
-import type { RefObject } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { signal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
 import { caveatsOf } from '../../../shared/monitor/sentences/caveats.ts';
 import { Notices } from '../components/operate/notices.tsx';
 import { Operate } from '../components/operate/operate.tsx';
@@ -9,16 +9,19 @@ import { LabErrors } from '../components/panels/lab-errors.tsx';
 import { PlaybackControls } from '../components/panels/playback-controls.tsx';
 import { ProgramFailures } from '../components/panels/program-failures.tsx';
 import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
+import { isReportOpen } from '../components/report/open-report.ts';
+import { forgetStory, openStory } from '../components/step-through/open-story.ts';
 import { statusIcons } from '../components/widgets/icons.tsx';
-import { lazy } from '../components/widgets/lazy.tsx';
+import { lazy, lazyDialog } from '../components/widgets/lazy.tsx';
 import { isOpeningRecording } from '../data/playback/run-progress.ts';
 import { clocks, hidesCluster, isLecture, lessonName, store, view } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import { followOtherTabs } from '../data/storage/storage.ts';
+import { isLessonListOpen } from '../lessons/progress.ts';
 import { Note } from '../views/overview/note.tsx';
 import { Header } from './header.tsx';
 import { listenToKeys } from './keys.ts';
-import { viewDefinitions, waitingText } from './views.tsx';
+import { viewDefinitions, WaitingText } from './views.tsx';
 
 /** Shows the warnings that apply to all displayed data, and the note on the state of the run. */
 function Caveats({ hasRun }: { readonly hasRun: boolean }) {
@@ -47,31 +50,32 @@ const Announcement = () => (
   </p>
 );
 
-const Legend = lazy(async () => (await import('./prefetched.tsx')).Legend, true);
-
-/** The help dialog. Its content is loaded right after the first render. */
-const Help = ({ dialog }: { readonly dialog: RefObject<HTMLDialogElement | null> }) => (
-  <dialog ref={dialog} class="help" aria-labelledby="help-title">
-    <form method="dialog">
-      <h2 id="help-title">How to read this page</h2>
-      <Legend />
-      <button type="submit">Close</button>
-    </form>
-  </dialog>
-);
+const isHelpOpen = signal(false);
+const openHelp = () => (isHelpOpen.value = true);
+const closeHelp = () => (isHelpOpen.value = false);
 
 const LessonScreen = lazy(async () => (await import('./prefetched.tsx')).LessonScreen);
-const LessonDialog = lazy(async () => (await import('./prefetched.tsx')).LessonDialog, true);
-const StoryDialog = lazy(async () => (await import('./prefetched.tsx')).StoryDialog, true);
-const RunReportDialog = lazy(async () => (await import('./prefetched.tsx')).RunReportDialog, true);
+const Help = lazyDialog(
+  async () => {
+    const { HelpDialog } = await import('./prefetched.tsx');
+    return () => isHelpOpen.value && <HelpDialog onClose={closeHelp} />;
+  },
+  { isOpen: () => isHelpOpen.value, close: closeHelp },
+);
+const LessonDialog = lazyDialog(async () => (await import('./prefetched.tsx')).LessonDialog, {
+  isOpen: () => isLessonListOpen.value,
+  close: () => (isLessonListOpen.value = false),
+});
+const StoryDialog = lazyDialog(async () => (await import('./prefetched.tsx')).StoryDialog, {
+  isOpen: () => openStory.value !== undefined,
+  close: forgetStory,
+});
+const RunReportDialog = lazyDialog(async () => (await import('./prefetched.tsx')).RunReportDialog, {
+  isOpen: () => isReportOpen.value,
+  close: () => (isReportOpen.value = false),
+});
 
 export function App() {
-  const help = useRef<HTMLDialogElement>(null);
-  const openHelp = (): void => {
-    help.current?.showModal();
-    // The browser scrolls to the focused Close button at the end of the dialog. Scroll back to the top.
-    help.current?.scrollTo(0, 0);
-  };
   useEffect(followOtherTabs, []);
   useEffect(() => listenToKeys(openHelp), []);
 
@@ -85,7 +89,7 @@ export function App() {
         <main>
           <Content />
         </main>
-        <Help dialog={help} />
+        <Help />
         <LessonDialog />
       </div>
     );
@@ -102,7 +106,15 @@ export function App() {
       <ProgramFailures />
       <Operate />
       <Caveats hasRun={hasRun} />
-      <main>{hasRun ? <Content /> : <p class="waiting">{waitingText()}</p>}</main>
+      <main>
+        {hasRun ? (
+          <Content />
+        ) : (
+          <p class="waiting">
+            <WaitingText />
+          </p>
+        )}
+      </main>
       {view.value !== 'home' && !hidesPlayback && !isOpeningRecording.value && (
         <footer>
           <PlaybackControls />
@@ -113,7 +125,7 @@ export function App() {
       <Announcement />
       <StoryDialog />
       <RunReportDialog />
-      <Help dialog={help} />
+      <Help />
       <LessonDialog />
     </div>
   );

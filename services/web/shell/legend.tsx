@@ -1,6 +1,7 @@
-/** The content of the help dialog: terms, symbols and keyboard shortcuts. */
+/** The help dialog: terms, symbols and keyboard shortcuts. */
 
 import { Fragment } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Crown, Padlock, statusIcons } from '../components/widgets/icons.tsx';
 import { NodeId } from '../components/widgets/node-id.tsx';
 import { operatorCapabilities } from '../data/control/operator.ts';
@@ -39,7 +40,7 @@ const signs = [
   [Padlock, stateWords.held],
 ] as const;
 
-export const Legend = () => (
+const Legend = () => (
   <>
     <p>
       Each node has its own clock, and each clock drifts. The nodes exchange messages to synchronise their clocks. This
@@ -104,3 +105,21 @@ export const Legend = () => (
     </p>
   </>
 );
+
+export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    dialog.current?.showModal();
+    // The browser scrolls to the focused Close button at the end of the dialog. Scroll back to the top.
+    dialog.current?.scrollTo(0, 0);
+  }, []);
+  return (
+    <dialog ref={dialog} class="help" aria-labelledby="help-title" onClose={onClose}>
+      <form method="dialog">
+        <h2 id="help-title">How to read this page</h2>
+        <Legend />
+        <button type="submit">Close</button>
+      </form>
+    </dialog>
+  );
+}

@@ -5,6 +5,8 @@
 
 import { onNavigation } from '../data/state/navigation.ts';
 import '../styles/all.css';
+import { render } from 'preact';
+import { Loading } from '../components/widgets/lazy.tsx';
 import { openCompressedSocket } from '../data/connection/compressed-socket.ts';
 import { connectLive } from '../data/connection/live.ts';
 import { storedToken, takeToken } from '../data/connection/token.ts';
@@ -18,7 +20,9 @@ import '../data/simulation/workers.ts';
 
 const app = document.getElementById('app') as HTMLElement;
 
-if (isSimulated) void import('./start-simulation.tsx').then(({ start }) => start(app));
+const startSimulation = async (): Promise<void> => (await import('./start-simulation.tsx')).start(app);
+
+if (isSimulated) render(<Loading what="The simulator" load={startSimulation} />, app);
 else {
   connectLive(store, takeToken(), {
     connect: () => openCompressedSocket(new URL(new URL('live', location.href).href.replace(/^http/, 'ws'))),

@@ -4,4 +4,4 @@ export { RunReportDialog } from '../components/report/dialog.tsx';
 export { StoryDialog } from '../components/step-through/dialog.tsx';
 export { LessonDialog } from '../views/lessons/list.tsx';
 export { LessonScreen } from '../views/lessons/screen.tsx';
-export { Legend } from './legend.tsx';
+export { HelpDialog } from './legend.tsx';

@@ -3,8 +3,10 @@
  * comparison.
  */
 import { setOperating } from '../data/control/operator.ts';
+import { isSimulatorMissing } from '../data/simulation/errors.ts';
 import { homeExperiment, isHomeRun } from '../data/simulation/experiment/home.ts';
 import { experiment, loadHistoryReader, openFile, syncRunWithUrl } from '../data/simulation/source.ts';
+import { firstWorkerMissing } from '../data/simulation/workers.ts';
 import { syncWithUrl, view } from '../data/state/model.ts';
 import { hasServedHistory, returnsToLiveCluster } from '../data/state/simulated.ts';
 import { parseUrlState } from '../data/state/url-state.ts';
@@ -16,8 +18,8 @@ import { renderTranslatable } from './translation.ts';
 /** The remaining views are prefetched after this delay. From then on the web UI needs no network. */
 const prefetchDelayMs = 3_000;
 function prefetchViews(): void {
-  void import('./lazy-views.tsx');
-  if (location.search !== '?beside') void loadHistoryReader();
+  // What fails here is loaded again when it is needed.
+  void Promise.allSettled([import('./lazy-views.tsx'), location.search !== '?beside' && loadHistoryReader()]);
 }
 
 const openServedHistory = async (): Promise<void> =>
@@ -25,6 +27,7 @@ const openServedHistory = async (): Promise<void> =>
 
 export function start(app: HTMLElement): void {
   setTimeout(prefetchViews, prefetchDelayMs);
+  void firstWorkerMissing.then(() => (isSimulatorMissing.value = true));
   // If the URL's fragment has a run, the user chose that run after opening the history that `lockstep replay --web`
   // serves. So that run is shown.
   const opensHistory = hasServedHistory && parseUrlState(location.hash).run === undefined;

@@ -1,7 +1,9 @@
 /** The table of views. Every view shows the cluster at the same instant, which the playback controls set. */
 import type { ComponentType } from 'preact';
 import { lazy } from '../components/widgets/lazy.tsx';
+import { SimulatorFailure } from '../components/widgets/load-failure.tsx';
 import { isOpeningRecording, recording } from '../data/playback/run-progress.ts';
+import { isSimulatorMissing } from '../data/simulation/errors.ts';
 import { store } from '../data/state/model.ts';
 import { isSimulated } from '../data/state/simulated.ts';
 import type { View } from '../data/state/url-state.ts';
@@ -33,7 +35,8 @@ export const viewDefinitions: Readonly<Record<View, { readonly title: string; re
   code: { title: 'Code', Content: lazy(async () => (await import('../views/code/code-view.tsx')).CodeView) },
 };
 
-export function waitingText(): string {
+export function WaitingText() {
+  if (isSimulatorMissing.value) return <SimulatorFailure />;
   if (isOpeningRecording.value) return `Opening ${recording.value}…`;
   return store.connection.value.is === 'refused'
     ? 'Access denied. Open the URL that Lockstep printed at start-up.'

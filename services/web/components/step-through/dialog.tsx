@@ -5,15 +5,9 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Story, StoryStep } from '../../../../shared/monitor/steps/story.ts';
-import { onNavigation } from '../../data/state/navigation.ts';
 import { LessonPicture } from '../panels/lesson-picture.tsx';
 import { StepScreen, Working } from '../panels/step-screen.tsx';
-import { openStory } from './open-story.ts';
-
-const forgetStory = (): void => {
-  openStory.value = undefined;
-};
-onNavigation(forgetStory);
+import { forgetStory, openStory } from './open-story.ts';
 
 function returnToView(): void {
   forgetStory();

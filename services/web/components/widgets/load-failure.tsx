@@ -4,23 +4,40 @@ import { useEffect } from 'preact/hooks';
 
 const noAnswer =
   import.meta.env.MODE === 'site'
-    ? 'The site is not responding. Reload this page when it is back.'
-    : 'Lockstep is not responding. If it was stopped, restart it and reload this page.';
+    ? 'The site is not responding. Try again when it is back.'
+    : 'Lockstep is not responding. If it was stopped, restart it and try again.';
 
-/** `what` is a sentence. */
-export function LoadFailure({ what }: { readonly what: string }) {
+/** Older browsers remember a failed `import()` until the page is loaded again. */
+const isBack = 'The server is back, so try again. If that fails, reload this page.';
+
+interface Props {
+  /** A sentence. */
+  readonly what: string;
+  /** It must remove this component until the next failure. */
+  readonly retry: () => void;
+}
+
+export function LoadFailure({ what, retry }: Props) {
   const reason = useSignal('');
   useEffect(() => {
     // The site's Content Security Policy forbids `fetch`, but not an image. The query bypasses the cache.
     Object.assign(new Image(), {
-      onload: () => (reason.value = 'The server is back, so try again. If that fails, reload this page.'),
+      onload: () => (reason.value = isBack),
       onerror: () => (reason.value = noAnswer),
       src: `favicon.svg?${Date.now()}`,
     });
   }, []);
   return (
     <span>
-      {what} {reason.value}
+      {what} {reason.value}{' '}
+      <button type="button" onClick={retry}>
+        Try again
+      </button>
     </span>
   );
 }
+
+/** A page starts its simulator only once. The URL has the run. */
+export const SimulatorFailure = () => (
+  <LoadFailure what="The simulator could not be loaded." retry={() => location.reload()} />
+);

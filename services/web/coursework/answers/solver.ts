@@ -55,6 +55,7 @@ export function createSolver(
   return {
     ask(question) {
       waiting = question;
+      if (last.peek()?.reply.is === 'failed') last.value = undefined;
       if (worker === undefined) restart();
       else if (state === 'idle') sendNext();
       else if (state === 'busy') timer ??= setTimeout(restart, patienceMs);

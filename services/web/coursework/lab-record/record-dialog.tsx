@@ -76,6 +76,7 @@ function OutputRemarks({ entries }: { readonly entries: readonly RecordTask[] })
 
 export function RecordDialog({ writers, usesSheet, assignments = [], writeMore = () => [], onClose, children }: Props) {
   const progress = useSignal<{ readonly done: readonly RecordTask[]; readonly failure?: Error }>({ done: [] });
+  const attempt = useSignal(1);
   const { numbers, problem } = remembered.state.value;
   // If the work changes, here or in another tab, the record is written again.
   const work = JSON.stringify([
@@ -93,7 +94,7 @@ export function RecordDialog({ writers, usesSheet, assignments = [], writeMore =
     }
     writeAll().catch((error: Error) => show({ done: [], failure: error }));
     return () => controller.abort();
-  }, [work]);
+  }, [work, attempt.value]);
   const { done, failure } = progress.value;
   const write = done.length < writers.length ? undefined : () => [...done, ...writeMore()];
   return (
@@ -117,7 +118,7 @@ export function RecordDialog({ writers, usesSheet, assignments = [], writeMore =
       {failure !== undefined ? (
         <p class="error-box warn" role="alert">
           {failure.cause === 'download' ? (
-            <LoadFailure what={failure.message} />
+            <LoadFailure what={failure.message} retry={() => (attempt.value += 1)} />
           ) : (
             `The document could not be written. ${failure.message}`
           )}

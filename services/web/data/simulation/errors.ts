@@ -5,3 +5,6 @@
 import { signal } from '@preact/signals';
 
 export const labErrors = signal<readonly string[]>([]);
+
+/** Whether the browser could not download the simulation's worker. */
+export const isSimulatorMissing = signal(false);

@@ -33,7 +33,7 @@ export async function withParsedFile(read: SharedRunResult): Promise<SharedRunRe
   const bytes = new TextEncoder().encode(read.shared.scenario.file);
   const reader = await loadReader().catch(() => undefined);
   if (reader === undefined)
-    return { ok: false, error: 'The reader of scenario files could not be loaded. Reload the page.' };
+    return { ok: false, error: 'The reader of scenario files could not be loaded. Try again, or reload the page.' };
   const file = reader.readScenarioRun(bytes, 'The scenario of this run');
   return file.ok ? { ok: true, shared: { ...read.shared, scenario: file.shared.scenario } } : file;
 }

@@ -279,6 +279,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
             argument={argumentOf(opened)}
             task={taskText}
             check={check}
+            retry={startCheck}
             goToLine={goToLine}
           />
         </section>

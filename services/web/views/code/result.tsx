@@ -23,13 +23,14 @@ interface Props {
   readonly task: string;
   readonly check: Check | undefined;
   readonly goToLine: (line: number) => void;
+  readonly retry: () => void;
 }
 
-export function Result({ assignment, argument, task, check, goToLine }: Props) {
+export function Result({ assignment, argument, task, check, goToLine, retry }: Props) {
   const status = check?.status;
   const failure = status?.is === 'failed' ? status.failure : undefined;
   const line = check && failure && errorLineOf(failure.output, check.request.program.main.name);
-  const [tone, sentence] = summarise(assignment, argument, task, check);
+  const [tone, sentence] = summarise(assignment, argument, task, check, retry);
   const remark = useMemo(
     () =>
       check?.status.is === 'passed' ? findOutputRemark(check.passedRuns, check.request.program.language) : undefined,
@@ -97,6 +98,7 @@ function summarise(
   argument: string,
   task: string,
   check: Check | undefined,
+  retry: () => void,
 ): readonly [tone: string, sentence: ComponentChildren] {
   if (check === undefined) return ['plain', 'Press Check to run your program in a simulated cluster.'];
   const { status, progress, request } = check;
@@ -129,7 +131,11 @@ function summarise(
     case 'error':
       return [
         'warn',
-        status.cause === 'download' ? <LoadFailure key="failure" what={status.message} /> : status.message,
+        status.cause === 'download' ? (
+          <LoadFailure key="failure" what={status.message} retry={retry} />
+        ) : (
+          status.message
+        ),
       ];
     case 'passed': {
       const { language, main } = request.program;

@@ -19,10 +19,16 @@ import { ExerciseField } from './field.tsx';
 import { findSection } from './sections.ts';
 import { Working } from './working.tsx';
 
-function Summary({ reply, question }: { readonly reply: Reply | undefined; readonly question: string | undefined }) {
+interface SummaryProps {
+  readonly reply: Reply | undefined;
+  readonly question: string | undefined;
+  readonly retry: () => void;
+}
+
+function Summary({ reply, question, retry }: SummaryProps) {
   if (reply?.is === 'refused') return <p class="soft">Correct the marked field to see the answer.</p>;
   if (reply?.is === 'failed')
-    return <p>{reply.cause === 'download' ? <LoadFailure what={reply.reason} /> : reply.reason}</p>;
+    return <p>{reply.cause === 'download' ? <LoadFailure what={reply.reason} retry={retry} /> : reply.reason}</p>;
   if (question !== undefined) return <p class="main">{question}</p>;
   if (reply === undefined) return <p class="soft late">Calculating…</p>;
   return (
@@ -161,7 +167,11 @@ export function Exercise({ url }: { readonly url: ExerciseUrl }) {
       </div>
       <section class="exercise-answer" aria-label="Answer" aria-busy={reply === undefined}>
         <div role="status">
-          <Summary reply={reply} question={hidesAnswer ? practices[exercise].ask(question.input) : undefined} />
+          <Summary
+            reply={reply}
+            retry={() => solver.ask(question)}
+            question={hidesAnswer ? practices[exercise].ask(question.input) : undefined}
+          />
         </div>
         {answer !== undefined && !hidesAnswer && <Working answer={answer} />}
       </section>

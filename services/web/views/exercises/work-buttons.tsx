@@ -21,7 +21,8 @@ import { FileProblems } from './file-problems.tsx';
 import { hasOtherWork, OpenDialog } from './open-dialog.tsx';
 
 type Status =
-  | { readonly is: 'idle' | 'removing' | 'removed' | 'not-loaded' }
+  | { readonly is: 'idle' | 'removing' | 'removed' }
+  | { readonly is: 'reading' | 'not-loaded'; readonly file: File }
   | { readonly is: 'opening'; readonly file: string; readonly work: SavedWork }
   | { readonly is: 'opened'; readonly work: SavedWork; readonly kept: readonly SheetTask[]; readonly removals: number }
   | ({ readonly is: 'refused'; readonly file: string } & RefusedWork);
@@ -53,18 +54,19 @@ function describeOpening({ numbers, programs, problems }: SavedWork, kept: reado
   return sentences.join(' ');
 }
 
-function Note({ status }: { readonly status: Status }) {
+function Note({ status, read }: { readonly status: Status; readonly read: (file: File) => void }) {
   if (status.is === 'refused' || status.is === 'not-loaded')
     return (
       <p class="work-note error-box warn" role="alert">
         {status.is === 'refused' ? (
           `${status.file} was not opened, because ${status.refusal}. Nothing has changed.`
         ) : (
-          <LoadFailure what="The reader of zip files could not be loaded." />
+          <LoadFailure what="The reader of zip files could not be loaded." retry={() => read(status.file)} />
         )}
       </p>
     );
   function describe(): string {
+    if (status.is === 'reading') return `Opening ${status.file.name}…`;
     const hasWork = listOwnWork().length > 0;
     if (status.is === 'opened' && hasWork) return describeOpening(status.work, status.kept);
     if (status.is === 'removed' && !hasWork) return 'Your work and your name are removed from this browser.';
@@ -93,11 +95,11 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
     status.value = { is: 'opened', work, kept, removals: storage.removals.peek() };
   }
   async function read(file: File): Promise<void> {
-    status.value = { is: 'idle' };
+    status.value = { is: 'reading', file };
     const reader = await import('../../coursework/saved-work/zip-reader.ts').catch(() => undefined);
     const work = await reader?.readWorkZip(file);
     storage.catchUp();
-    if (work === undefined) status.value = { is: 'not-loaded' };
+    if (work === undefined) status.value = { is: 'not-loaded', file };
     else if ('refusal' in work) status.value = { is: 'refused', file: file.name, ...work };
     else if (hasOtherWork(work)) status.value = { is: 'opening', file: file.name, work };
     else open(work, 'keep');
@@ -143,7 +145,7 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
           currentTarget.value = '';
         }}
       />
-      <Note status={now} />
+      <Note status={now} read={read} />
       {now.is === 'opened' && <FileProblems problems={now.work.problems} />}
       {now.is === 'refused' && <FileProblems problems={now.problems} />}
       {now.is === 'opening' && (

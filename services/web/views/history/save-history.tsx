@@ -27,14 +27,15 @@ const otherFormats = exportFormatNames.filter((name) => !usualFormats.includes(n
 const formats = { jsonl: { title: 'JSONL', extension: 'jsonl', mediaType: 'application/jsonl' }, ...exportFormats };
 
 export function SaveHistory({ findEpisode }: { readonly findEpisode: () => Episode | undefined }) {
-  const outcome = useSignal({ text: '', isSaved: false });
+  const outcome = useSignal({ text: '', hasFailed: false });
   const save = async (name: FormatName): Promise<void> => {
     const episode = findEpisode();
+    outcome.value = { text: 'Loading the events…', hasFailed: false };
     try {
       const text = name === 'svg' ? savePicture(episode) : await saveEvents(name, episode);
-      outcome.value = { text, isSaved: true };
+      outcome.value = { text, hasFailed: false };
     } catch (error) {
-      outcome.value = { text: `Nothing was saved: ${(error as Error).message}.`, isSaved: false };
+      outcome.value = { text: `Nothing was saved: ${(error as Error).message}.`, hasFailed: true };
     }
   };
   const buttonOf = (name: FormatName) => (
@@ -42,7 +43,7 @@ export function SaveHistory({ findEpisode }: { readonly findEpisode: () => Episo
       {formats[name].title}
     </button>
   );
-  const { text, isSaved } = outcome.value;
+  const { text, hasFailed } = outcome.value;
   return (
     <>
       <Menu label="Save">
@@ -53,7 +54,7 @@ export function SaveHistory({ findEpisode }: { readonly findEpisode: () => Episo
         </details>
       </Menu>
       {text !== '' && (
-        <p class={`saved ${isSaved ? 'soft' : 'error-box warn'}`} role="alert">
+        <p class={`saved ${hasFailed ? 'error-box warn' : 'soft'}`} role="alert">
           {text}
         </p>
       )}

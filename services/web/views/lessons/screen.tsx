@@ -4,13 +4,25 @@ import type { ComponentProps } from 'preact';
 import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
 import { StepScreen, Working } from '../../components/panels/step-screen.tsx';
 import { StatusIcon } from '../../components/widgets/icons.tsx';
+import { LoadFailure, SimulatorFailure } from '../../components/widgets/load-failure.tsx';
+import { isSimulatorMissing } from '../../data/simulation/errors.ts';
 import { lessonName } from '../../data/state/model.ts';
 import { isSimulated, isStaticSite } from '../../data/state/simulated.ts';
-import type { LessonStep } from '../../lessons/lesson.ts';
-import { canStart, endLesson, nextStep, predict, previousStep, requestedLesson } from '../../lessons/player.ts';
+import type { Lesson, LessonStep } from '../../lessons/lesson.ts';
+import {
+  canStart,
+  endLesson,
+  hasLoadFailed,
+  nextStep,
+  predict,
+  previousStep,
+  requestedLesson,
+  startLesson,
+} from '../../lessons/player.ts';
 import { type LessonProgress, lessonProgress } from '../../lessons/progress.ts';
 import { chapterUrls } from '../../text/chapters.ts';
 import { inLockstepFolder } from '../../text/commands.ts';
+import { saveSheet } from './save-sheet.tsx';
 
 /** The URL of the section that names each lesson, if one does. The build finds them. */
 declare const LESSON_SECTIONS: Readonly<Record<string, string>>;
@@ -26,12 +38,19 @@ export function LessonScreen() {
           <p class="main">There is no lesson named “{lessonName.value}”.</p>
         ) : (
           <p class="soft">
-            {isSimulated || canStart.value ? 'Loading…' : 'The lesson starts when the console answers again.'}
+            <StartStatus lesson={lesson} />
           </p>
         )}
       </div>
     </Frame>
   );
+}
+
+function StartStatus({ lesson }: { readonly lesson: Lesson }) {
+  if (isSimulatorMissing.value) return <SimulatorFailure />;
+  if (hasLoadFailed.value)
+    return <LoadFailure what="The lesson could not be loaded." retry={() => void startLesson(lesson)} />;
+  return isSimulated || canStart.value ? 'Loading…' : 'The lesson starts when the console answers again.';
 }
 
 type FrameProps = Omit<ComponentProps<typeof StepScreen>, 'onBack' | 'onNext' | 'onClose'>;
@@ -136,10 +155,7 @@ const Summary = ({ lesson, lesson: { assignment }, steps }: LessonProgress) => (
       </p>
     )}
     <p>
-      <button
-        type="button"
-        onClick={() => void import('./save-sheet.tsx').then(({ saveSheet }) => saveSheet(lesson, steps))}
-      >
+      <button type="button" onClick={() => saveSheet(lesson, steps)}>
         Save the sheet
       </button>{' '}
       Printable questions, with the answers on a separate page.

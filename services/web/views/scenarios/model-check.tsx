@@ -6,6 +6,7 @@
 import { signal, useSignal } from '@preact/signals';
 import { findAlgorithm } from '../../../../shared/monitor/sentences/algorithms.ts';
 import { Checkbox, Field } from '../../components/widgets/form-dialog.tsx';
+import { LoadFailure } from '../../components/widgets/load-failure.tsx';
 import { Select } from '../../components/widgets/select.tsx';
 import type { FromWorker } from '../../data/simulation/experiment/messages.ts';
 import type { SearchOutcome, SearchRequest } from '../../data/simulation/experiment/search.ts';
@@ -14,7 +15,7 @@ import { startWorker } from '../../data/simulation/workers.ts';
 import { store } from '../../data/state/model.ts';
 
 type SearchStatus =
-  | { readonly is: 'idle' }
+  | { readonly is: 'idle' | 'failed' }
   | { readonly is: 'searching'; readonly worker: Worker }
   | { readonly is: 'found'; readonly found: SearchOutcome };
 const searchStatus = signal<SearchStatus>({ is: 'idle' });
@@ -27,6 +28,10 @@ function startSearch(options: SearchRequest): void {
     if (data.is !== 'searched') return;
     worker.terminate();
     searchStatus.value = { is: 'found', found: data.found };
+  };
+  worker.onerror = () => {
+    worker.terminate();
+    searchStatus.value = { is: 'failed' };
   };
   worker.postMessage({ is: 'search', wanted: options });
 }
@@ -71,6 +76,11 @@ export function ModelCheckPanel() {
       <button type="button" onClick={() => (status.is === 'searching' ? stopSearch() : startSearch(options.value))}>
         {status.is === 'searching' ? 'Searching… stop' : 'Search'}
       </button>
+      {status.is === 'failed' && (
+        <p class="error-box warn" role="alert">
+          <LoadFailure what="The model checker could not be loaded." retry={() => startSearch(options.value)} />
+        </p>
+      )}
       {status.is === 'found' && <Result {...status.found} />}
     </details>
   );

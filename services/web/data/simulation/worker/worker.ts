@@ -68,7 +68,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   }
   if (data.is === 'search') {
     const { wanted: request } = data;
-    void import('./on-demand.ts').then(({ search }) => send({ is: 'searched', found: search(request) }));
+    void import('./on-demand.ts').then(({ search }) => send({ is: 'searched', found: search(request) }), reportError);
     return;
   }
   if (data.is === 'drawn') {
@@ -87,14 +87,18 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   if (before !== undefined) return sendCachedRun(data, before);
   if (data.is === 'recording') {
     const { file } = data;
-    void import('./on-demand.ts').then(({ Recording }) =>
-      withErrorReport(run, () => startRun(data, new Recording(file))),
+    void import('./on-demand.ts').then(
+      ({ Recording }) => withErrorReport(run, () => startRun(data, new Recording(file))),
+      () => reportFailedLoad(run),
     );
     return;
   }
   const { scenario, edits } = data.experiment;
   if ((typeof scenario === 'string' && !scenarios.some(({ name }) => name === scenario)) || edits.some(startsScenario))
-    void loadScenarios().then(() => runExperiment(data));
+    void loadScenarios().then(
+      () => runExperiment(data),
+      () => reportFailedLoad(run),
+    );
   else runExperiment(data);
 });
 
@@ -129,6 +133,11 @@ function withErrorReport(run: number, work: () => void): void {
   } catch (error) {
     send({ is: 'wrong', run, errors: [`Cannot start this run: ${(error as Error).message}`], answers: noAnswers });
   }
+}
+
+function reportFailedLoad(run: number): void {
+  const errors = ['A part of the simulator could not be loaded. Try again. If that fails, reload this page.'];
+  send({ is: 'wrong', run, errors, answers: noAnswers });
 }
 
 /** `found` is the run, or its errors. `before` holds the frames that are already computed. */
