@@ -45,16 +45,16 @@ export async function saveFile(page, button) {
   return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
 }
 
-export const dropFile = (page, { name, bytes }) =>
+export const dropFile = (page, ...files) =>
   page.evaluate(
-    ([fileName, numbers]) => {
+    (dropped) => {
       const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([new Uint8Array(numbers)], fileName));
+      for (const [name, numbers] of dropped) dataTransfer.items.add(new File([new Uint8Array(numbers)], name));
       document
         .querySelector('main')
         .dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
     },
-    [name, [...bytes]],
+    files.map(({ name, bytes }) => [name, [...bytes]]),
   );
 
 export const textOf = (html) =>

@@ -8,6 +8,7 @@ import { fieldOf, press } from '../../helpers/browser/exercises.ts';
 import { dropFile, rowOf, saveFile } from '../../helpers/browser/lab-record.ts';
 import { showView } from '../../helpers/browser/navigation.ts';
 import { serveSite } from '../../helpers/browser/site.ts';
+import { lecturersFolder } from '../../programs/lecturers-folder.ts';
 import { zipRecords } from '../../programs/zip.ts';
 
 let [site, browser] = [];
@@ -105,5 +106,38 @@ it('saves, removes and opens the work', async () => {
   await page.getByText(/^Opened ring.py/).waitFor();
   expect(await page.getByRole('alert').textContent()).toMatch(/UTF-8: ring\.py.*vector_clock\.py.*notes\.txt/);
   expect((await stored()).match(/VECTOR|OTHER|Béa’s/g).toSorted()).toEqual(['Béa’s', 'VECTOR']);
+  expect(errors).toEqual([]);
+});
+
+it('gives each dropped program to its assignment, asks about the others, and names what it does not open', async () => {
+  const { page, errors } = await openPage(browser, { viewport: { width: 1366, height: 657 } });
+  onTestFinished(() => page.close());
+  const code = codeViewOf(page);
+  const fileOf = (name, text = name) => ({ name, bytes: Buffer.from(text) });
+  const stored = (key) => page.evaluate((name) => localStorage.getItem(`lockstep.code.${name}`), key);
+  await page.goto(`${site.url}#view=code`);
+  await code.write('MINE');
+  await dropFile(page, ...['ring.py', 'bully.py', 'second.mjs', 'notes.pdf'].map((name) => fileOf(name)));
+  await page.getByRole('dialog').getByText('notes.pdf was not opened').waitFor();
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  await press(page, 'Replace');
+  expect(await stored('bully.python')).toBe('MINE');
+  await page.getByLabel('second.mjs').selectOption('cristian');
+  await press(page, 'Replace');
+  await code.editor.getByText('bully.py').waitFor();
+  expect([await stored('ring.python'), await stored('cristian.javascript')]).toEqual(['ring.py', 'second.mjs']);
+  await press(page, 'Show the other version');
+  await page.getByRole('dialog').getByText('MINE').waitFor();
+  await press(page, 'Cancel');
+
+  const folder = Object.entries(lecturersFolder).map(([path, text]) => fileOf(path.split('/').at(-1), text));
+  await dropFile(page, ...folder, fileOf('vector_clock.py'));
+  await page.getByLabel('solution.py').selectOption('Do not open this file');
+  expect(await page.getByRole('dialog').getByRole('combobox').count()).toBe(2);
+  await press(page, 'Replace');
+  await code.editor.getByText('vector_clock.py').waitFor();
+
+  await dropFile(page, fileOf('ring.py'), fileOf('work.zip'));
+  await page.getByRole('dialog', { name: 'ring.py was not opened' }).waitFor();
   expect(errors).toEqual([]);
 });

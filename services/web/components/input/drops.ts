@@ -4,7 +4,7 @@ export function listenToDrops(names: RegExp, onDrop: (files: readonly File[]) =>
     const files = [...(event.dataTransfer?.files ?? [])];
     if (!files.some(({ name }) => names.test(name))) return;
     event.preventDefault();
-    event.stopPropagation();
+    event.stopImmediatePropagation();
     onDrop(files);
   };
   const allowDrop = (event: DragEvent): void => {

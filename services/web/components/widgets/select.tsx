@@ -3,7 +3,7 @@ import type { ComponentProps } from 'preact';
 /** A value with its text, or a value that is its own text. */
 type Option<T> = T | readonly [value: T, text: string];
 
-interface Props<T> extends Pick<ComponentProps<'select'>, 'id' | 'disabled'> {
+interface Props<T> extends Pick<ComponentProps<'select'>, 'id' | 'disabled' | 'required'> {
   readonly options: readonly Option<T>[];
   readonly value: T;
   readonly onChange: (value: T) => void;

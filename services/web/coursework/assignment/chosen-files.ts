@@ -39,12 +39,18 @@ async function findMainFiles(files: ChosenFiles): Promise<readonly string[]> {
   return marked;
 }
 
-/** Reads only the files that the assignment names, so the folder may also hold solutions or submissions. */
-export async function openChosenFiles(files: ChosenFiles): Promise<OpenResult> {
+/**
+ * Reads only the files that the assignment names, so the folder may also hold solutions or submissions. `unused` has
+ * their paths.
+ */
+export async function openChosenFiles(
+  files: ChosenFiles,
+): Promise<OpenResult & { readonly unused: readonly string[] }> {
+  const unused = new Set(files.keys());
+  const refuse = (error: string) => ({ ok: false, error, unused: [...unused] }) as const;
   const [main, ...others] = await findMainFiles(files);
-  if (main === undefined) return { ok: false, error: `There is no ${mainFileName} among the files that you chose.` };
-  if (others.length > 0)
-    return { ok: false, error: `There are several assignments: ${[main, ...others].join(', ')}. Choose one.` };
+  if (main === undefined) return refuse(`There is no ${mainFileName} among the files that you chose.`);
+  if (others.length > 0) return refuse(`There are several assignments: ${[main, ...others].join(', ')}. Choose one.`);
   const folder = main.slice(0, -baseNameOf(main).length);
   const absent = { refused: `you did not choose it. Open the whole folder, or choose it together with ${main}` };
   const contents = new Map<string, Content | undefined>();
@@ -54,9 +60,11 @@ export async function openChosenFiles(files: ChosenFiles): Promise<OpenResult> {
     const get = (name: string): Content | undefined =>
       contents.has(name) ? contents.get(name) : void wanted.add(name);
     const result = openFolder({ get }, baseNameOf(main));
-    if (wanted.size === 0) return result;
+    if (wanted.size === 0) return { ...result, unused: [...unused] };
     for (const name of wanted) {
-      const file = files.get(folder + name) ?? (folder === '' ? files.get(baseNameOf(name)) : undefined);
+      const path = folder === '' && !files.has(name) ? baseNameOf(name) : folder + name;
+      const file = files.get(path);
+      unused.delete(path);
       contents.set(name, file === undefined ? (folder === '' ? absent : undefined) : await readContent(file));
     }
   }

@@ -21,7 +21,10 @@ export interface Choice {
   readonly error: ReadonlySignal<string | undefined>;
   /** Shows the assignment that the URL names. Without one, or if that fails, it shows the last one or `bully`. */
   show(value: string | undefined): Promise<void>;
-  openFiles(files: ChosenFiles): Promise<void>;
+  /** Returns the paths of the files that it has not read as part of an assignment. */
+  openFiles(files: ChosenFiles): Promise<readonly string[]>;
+  /** The entries and the assignments of these names, without those that cannot be opened. It shows none of them. */
+  openAll(names: readonly string[]): Promise<readonly Pick<Shown, 'value' | 'opened'>[]>;
 }
 
 /** Starts the value of an assignment that is too large for a URL. It lasts until the page is closed. */
@@ -94,9 +97,18 @@ export function createChoice(
       const request = ++latestRequest;
       const result = await openChosenFiles(files);
       const encoded = result.ok ? await encodeAssignment(result.opened) : undefined;
-      if (request !== latestRequest) return;
+      if (request !== latestRequest) return [];
       error.value = result.ok ? undefined : result.error;
       if (result.ok) display(encoded ?? result.opened.key, result.opened);
+      return result.unused;
+    },
+    async openAll(names) {
+      const all = [];
+      for (const value of [...entries.peek().map((entry) => entry.value), ...names]) {
+        const result = await open(value);
+        if (result.ok) all.push({ value, opened: result.opened });
+      }
+      return all;
     },
   };
 }

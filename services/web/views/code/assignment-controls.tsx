@@ -1,10 +1,9 @@
 /** The controls that choose an assignment, open one from its files, and share it by URL. */
 import { useSignal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useRef } from 'preact/hooks';
 import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { groupDigits, maxAssignmentUrlLength } from '../../../../shared/formats/limits.ts';
 import { copyText } from '../../components/input/clipboard.ts';
-import { listenToDrops } from '../../components/input/drops.ts';
 import { Menu } from '../../components/widgets/menu.tsx';
 import type { ChosenFiles } from '../../coursework/assignment/chosen-files.ts';
 import { isEncodedAssignment } from '../../coursework/assignment/url.ts';
@@ -20,20 +19,25 @@ interface SelectProps {
   readonly onChoose: (value: string) => void;
 }
 
+/** Tells an assignment from the others of its name. `names` are those of Lockstep's own. */
+export function labelEntry(value: string, entries: readonly AssignmentLink[], names: readonly string[]): string {
+  const index = entries.findIndex((entry) => entry.value === value);
+  const name = entries[index]?.name;
+  if (name === undefined) return value;
+  const earlier = entries.slice(0, index).filter((other) => other.name === name).length;
+  return earlier > 0 ? `${name} (opened, ${earlier + 1})` : names.includes(name) ? `${name} (opened)` : name;
+}
+
 export function AssignmentSelect({ value, names, entries, onChoose }: SelectProps) {
-  const labelOf = ({ name }: AssignmentLink, i: number): string => {
-    const earlier = entries.slice(0, i).filter((other) => other.name === name).length;
-    return earlier > 0 ? `${name} (opened, ${earlier + 1})` : names.includes(name) ? `${name} (opened)` : name;
-  };
   return (
     <label>
       Assignment
       <select value={value} onChange={({ currentTarget }) => onChoose(currentTarget.value)}>
         {entries.length > 0 && (
           <optgroup label="From a file or a URL">
-            {entries.map((entry, i) => (
+            {entries.map((entry) => (
               <option key={entry.value} value={entry.value}>
-                {labelOf(entry, i)}
+                {labelEntry(entry.value, entries, names)}
               </option>
             ))}
           </optgroup>
@@ -52,8 +56,6 @@ const byPath = (files: Iterable<File>): ChosenFiles =>
   new Map([...files].map((file) => [file.webkitRelativePath || file.name, file]));
 
 export function OpenButtons({ onOpen }: { readonly onOpen: (files: ChosenFiles) => void }) {
-  // The page's own listener would open a dropped assignment as a scenario.
-  useEffect(() => listenToDrops(/\.ya?ml$/i, (files) => onOpen(byPath(files))), []);
   const input = useRef<HTMLInputElement>(null);
   function choose(isFolder: boolean): void {
     // Choosing the same files again, after an edit, must count as a change.

@@ -20,7 +20,7 @@ import { keyNames } from '../../text/platform.ts';
 import { createChoice } from './assignment-choice.ts';
 import { AssignmentSelect, OpenButtons, Sharing } from './assignment-controls.tsx';
 import { CodeReport } from './code-report.tsx';
-import { DroppedProgram } from './dropped-program.tsx';
+import { DroppedPrograms } from './dropped-program.tsx';
 import styles from './editor.css?inline';
 import { errorLineOf } from './error-line.ts';
 import { Markdown } from './markdown.tsx';
@@ -87,7 +87,7 @@ export function CodeView() {
         </div>
       </div>
       {opened.studentsCopy !== undefined && <Sharing key={shown.serial} shown={shown} />}
-      <DroppedProgram opened={opened} />
+      <DroppedPrograms choice={choice} />
       <Workspace
         key={`${shown.serial}.${language.value}.${storage.removals.value}`}
         opened={opened}
