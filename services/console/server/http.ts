@@ -25,6 +25,7 @@ import {
   mayView,
   pathOf,
 } from '../access/access.ts';
+import { createLocalhostRouter } from '../access/localhost.ts';
 import { type CommandRouter, parseCommand } from '../control/commands.ts';
 import type { EarlierRuns } from '../runs/stored-runs.ts';
 
@@ -109,6 +110,8 @@ export function createApp(
     response.set('cache-control', 'no-store');
     next();
   });
+
+  app.use(createLocalhostRouter(access));
 
   const requireViewer: RequestHandler = (request, response, next) =>
     mayView(access, bearerTokenOf(request.headers)) ? next() : fail(response, 401, 'viewing needs the viewer token');

@@ -9,10 +9,11 @@ import { render } from 'preact';
 import { Loading } from '../components/widgets/lazy.tsx';
 import { openCompressedSocket } from '../data/connection/compressed-socket.ts';
 import { connectLive } from '../data/connection/live.ts';
+import { arrivalQuery, findPrintedUrl } from '../data/connection/printed-address.ts';
 import { storedToken, takeToken } from '../data/connection/token.ts';
 import { checkInstantsOfUrls } from '../data/control/past-links.ts';
 import { store, syncWithUrl } from '../data/state/model.ts';
-import { isSimulated } from '../data/state/simulated.ts';
+import { hasServedHistory, isSimulated } from '../data/state/simulated.ts';
 import { App } from './app.tsx';
 import { handleDrops } from './drops.tsx';
 import { renderTranslatable } from './translation.ts';
@@ -20,10 +21,7 @@ import '../data/simulation/workers.ts';
 
 const app = document.getElementById('app') as HTMLElement;
 
-const startSimulation = async (): Promise<void> => (await import('./start-simulation.tsx')).start(app);
-
-if (isSimulated) render(<Loading what="The simulator" load={startSimulation} />, app);
-else {
+function startLive(): void {
   connectLive(store, takeToken(), {
     connect: () => openCompressedSocket(new URL(new URL('live', location.href).href.replace(/^http/, 'ws'))),
     nowMs: () => performance.now(),
@@ -42,3 +40,25 @@ else {
   // History must still open after the cluster has stopped, when no file can be loaded.
   requestAnimationFrame(() => void import('./lazy-views.tsx').catch(() => undefined));
 }
+
+async function startSimulation(): Promise<void> {
+  // A lesson returns to the live cluster.
+  takeToken();
+  (await import('./start-simulation.tsx')).start(app);
+}
+
+async function startAtLocalhost(): Promise<void> {
+  const url = await findPrintedUrl();
+  if (url !== undefined && (await import('./localhost/leave.tsx')).leaveLocalhost(url)) return;
+  if (isSimulated) await startSimulation();
+  else startLive();
+}
+
+const startArrival = async (): Promise<void> => (await import('./localhost/arrive.tsx')).receiveWork(app);
+const startWith = (load: () => Promise<void>): void => render(<Loading what="Lockstep" load={load} />, app);
+
+// Neither the iframe of a comparison nor the page of `lockstep replay --web` is what a student has typed.
+if (location.hostname === 'localhost' && window === top && !hasServedHistory) startWith(startAtLocalhost);
+else if (location.hostname === '127.0.0.1' && location.search === arrivalQuery) startWith(startArrival);
+else if (isSimulated) startWith(startSimulation);
+else startLive();

@@ -6,6 +6,7 @@
 
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
+import express from 'express';
 import type { Page } from 'playwright-core';
 import type { Access } from '../../../services/console/access/access.ts';
 import { routeWebSockets } from '../../../services/console/access/sockets.ts';
@@ -40,14 +41,17 @@ export async function startSimulated(
   const { monitor: room, router: operates, hello, nowUs, advance } = simulated;
   advance(pastS);
   const wallUs = Date.now() * 1_000 - nowUs();
+  const origins = new Set<string>();
   const access: Access = {
     hosts: new Set(['127.0.0.1', 'localhost']),
-    origins: new Set(),
+    origins,
     basePath: '',
     operatorToken: token,
     viewerToken: undefined,
   };
-  const port = createHttpPort(createApp(access, room, operates, undefined, undefined, () => ({ wallUs })));
+  // The console must know its printed address, and so its port, before it serves.
+  const app = express();
+  const port = createHttpPort(app);
   const live = serveLive({
     access,
     monitor: room,
@@ -59,6 +63,9 @@ export async function startSimulated(
   routeWebSockets(port.server, access, { '/live': live });
   port.server.listen(0, '127.0.0.1');
   await once(port.server, 'listening');
+  const origin = `http://127.0.0.1:${(port.server.address() as AddressInfo).port}`;
+  origins.add(origin);
+  app.use(createApp(access, room, operates, undefined, undefined, () => ({ wallUs })));
   let startedMs = performance.now() - nowUs() / 1_000;
   let isFrozen = false;
   const ticking = setInterval(() => {
@@ -71,7 +78,7 @@ export async function startSimulated(
   }, tickMs / 4);
   return {
     ...simulated,
-    url: `http://127.0.0.1:${(port.server.address() as AddressInfo).port}/#token=${token}`,
+    url: `${origin}/#token=${token}`,
     fastForward(seconds) {
       startedMs -= seconds * 1_000;
       advance(seconds, live.tick);

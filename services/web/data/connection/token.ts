@@ -20,3 +20,12 @@ export function takeToken(): string | undefined {
 }
 
 export const storedToken = (): string | undefined => untracked(() => storage.tab.read(key));
+
+/** Adds this tab's token to a fragment that has none, for a page at another address. */
+export function withToken(fragment: string): string {
+  const token = storedToken();
+  if (token === undefined || new URLSearchParams(fragment.slice(1)).has('token')) return fragment;
+  return `${fragment === '' ? '#' : `${fragment}&`}${new URLSearchParams({ token })}`;
+}
+
+export const forgetToken = (): void => storage.tab.remove(key);

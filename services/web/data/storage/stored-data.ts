@@ -9,7 +9,7 @@ export const numbersKey = 'lockstep.sheet';
 export const signatureKey = 'lockstep.signature';
 export const notesKey = 'lockstep.notes';
 /** The work that a tab keeps. Only an older release has left notes there. */
-const tabKeys = [signatureKey, notesKey];
+export const tabKeys = [signatureKey, notesKey];
 /** Its value changes with each removal of the work. A tab stores the last value that it has acted on. */
 const removalKey = 'lockstep.removal';
 

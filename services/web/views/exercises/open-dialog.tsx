@@ -14,15 +14,40 @@ import {
   type Opening,
 } from '../../coursework/saved-work/stored-work.ts';
 import type { SavedWork } from '../../coursework/saved-work/zip-writer.ts';
+import { adoptStyles } from '../../styles/adopt.ts';
 import { FileProblems } from './file-problems.tsx';
+import styles from './open-dialog.css?inline';
+
+adoptStyles(styles);
+
+/** What the dialog calls the work that is opened, and the work that is already here. */
+export const fileWords = {
+  source: 'The file',
+  inSource: 'In the file',
+  inOwn: 'In this browser',
+  own: 'the browser’s',
+  untaken: '',
+};
+export const localhostWords: Words = {
+  source: 'localhost',
+  inSource: 'At localhost',
+  inOwn: 'At this address',
+  own: 'this address’s',
+  untaken: 'Otherwise those of localhost are saved as a zip file.',
+};
+type Words = Readonly<typeof fileWords>;
 
 export function hasOtherWork(work: SavedWork): boolean {
   const { replaced, conflicts, extra } = compareWork(collectWork(stores), work);
   return [...replaced, ...conflicts, ...listWork(extra), ...listUnreadable()].length > 0;
 }
 
-/** `taken` has the tasks that get the file's numbers in place of the browser's. */
-function Changes({ work, taken }: { readonly work: SavedWork; readonly taken: Signal<readonly SheetTask[]> }) {
+interface ChangesProps extends Pick<Props, 'work' | 'words'> {
+  /** The tasks that get the file's numbers in place of the browser's. */
+  readonly taken: Signal<readonly SheetTask[]>;
+}
+
+function Changes({ work, words, taken }: ChangesProps) {
   const { replaced, conflicts, extra } = compareWork(collectWork(stores), work);
   const untaken = conflicts.filter((task) => !taken.value.includes(task));
   const numbers = {
@@ -37,19 +62,24 @@ function Changes({ work, taken }: { readonly work: SavedWork; readonly taken: Si
     <>
       {replaced.length > 0 && (
         <p>
-          The file has another version of <b>{formatAll(replaced.map(nameProgram))}</b>. The browser’s stays in Code,
-          under “Show the other version”.
+          {words.source} has another version of <b>{formatAll(replaced.map(nameProgram))}</b>. You keep {words.own} in
+          Code, under “Show the other version”.
         </p>
       )}
       {conflicts.map((task) => (
         <p key={task.task}>
-          The file has other numbers for <b>{task.number}</b>.
-          <small>In this browser: {formatNumbers(task, remembered.inputOf(task))}</small>
-          <small>In the file: {formatNumbers(task, work.numbers[task.task] as Input)}</small>
+          {words.source} has other numbers for <b>{task.number}</b>.
+          <small>
+            {words.inOwn}: {formatNumbers(task, remembered.inputOf(task))}
+          </small>
+          <small>
+            {words.inSource}: {formatNumbers(task, work.numbers[task.task] as Input)}
+          </small>
           <label>
-            <input type="checkbox" checked={taken.value.includes(task)} onChange={() => toggle(task)} /> Replace the
-            browser’s numbers for {task.number}
+            <input type="checkbox" checked={taken.value.includes(task)} onChange={() => toggle(task)} /> Replace{' '}
+            {words.own} numbers for {task.number}
           </label>
+          <small>{words.untaken}</small>
         </p>
       ))}
       {kept.length > 0 && (
@@ -62,7 +92,8 @@ function Changes({ work, taken }: { readonly work: SavedWork; readonly taken: Si
 }
 
 interface Props {
-  readonly file: string;
+  readonly title: string;
+  readonly words: Words;
   readonly work: SavedWork;
   readonly onOpen: (opening: Opening, taken: readonly SheetTask[]) => void;
   readonly onClose: () => void;
@@ -70,7 +101,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function OpenDialog({ file, work, onOpen, onClose, children }: Props) {
+export function OpenDialog({ title, words, work, onOpen, onClose, children }: Props) {
   const chosen = useSignal<Opening>('keep');
   const taken = useSignal<readonly SheetTask[]>([]);
   const offer = (opening: Opening, label: string) => (
@@ -87,18 +118,18 @@ export function OpenDialog({ file, work, onOpen, onClose, children }: Props) {
   );
   return (
     <FormDialog
-      title={`Open ${file}?`}
+      title={title}
       submitLabel={chosen.value === 'keep' ? 'Open' : 'Remove and open'}
       submit={() => onOpen(chosen.value, taken.value)}
       onClose={onClose}
     >
       <FileProblems problems={work.problems} />
       <div class="opening">
-        {offer('keep', 'Keep both: the work in this browser is mine')}
-        <Changes work={work} taken={taken} />
+        {offer('keep', `Keep both: the work ${words.inOwn.toLowerCase()} is mine`)}
+        <Changes work={work} words={words} taken={taken} />
       </div>
       <div class="opening">
-        {offer('remove', 'Remove the work in this browser first')}
+        {offer('remove', `Remove the work ${words.inOwn.toLowerCase()} first`)}
         <p>
           For a shared computer. This removes{' '}
           <b>{formatAll(['the student’s name', ...listWork(collectWork(stores)), ...listUnreadable()])}</b>. You cannot

@@ -18,7 +18,7 @@ import { droppedWork } from '../../data/storage/dropped-work.ts';
 import { hasNotes } from '../../data/storage/notes.ts';
 import { storage } from '../../data/storage/storage.ts';
 import { FileProblems } from './file-problems.tsx';
-import { hasOtherWork, OpenDialog } from './open-dialog.tsx';
+import { fileWords, hasOtherWork, OpenDialog } from './open-dialog.tsx';
 
 type Status =
   | { readonly is: 'idle' | 'removing' | 'removed' }
@@ -35,7 +35,7 @@ async function saveWork(): Promise<void> {
   download(await zipWork(stores), `${nameFile('Lab programs', signature.value)}.zip`, 'application/zip');
 }
 
-const SaveButton = ({ label }: { readonly label: string }) => (
+export const SaveButton = ({ label }: { readonly label: string }) => (
   <button type="button" disabled={listOwnWork().length === 0} onClick={() => void saveWork()}>
     {label}
   </button>
@@ -149,7 +149,13 @@ export function WorkButtons({ children }: { readonly children: ComponentChildren
       {now.is === 'opened' && <FileProblems problems={now.work.problems} />}
       {now.is === 'refused' && <FileProblems problems={now.problems} />}
       {now.is === 'opening' && (
-        <OpenDialog {...now} onOpen={(opening, taken) => open(now.work, opening, taken)} onClose={cancel}>
+        <OpenDialog
+          title={`Open ${now.file}?`}
+          words={fileWords}
+          work={now.work}
+          onOpen={(opening, taken) => open(now.work, opening, taken)}
+          onClose={cancel}
+        >
           <SaveButton label="Save the browser’s work first" />
         </OpenDialog>
       )}
