@@ -91,7 +91,7 @@ function Arrival() {
       </OpenDialog>
     );
   return (
-    <main class="waiting">
+    <div class="waiting">
       <p role="status">{sentences[now.is]}</p>
       {'kept' in now && now.kept.length > 0 && (
         <p>
@@ -107,7 +107,7 @@ function Arrival() {
           Continue
         </button>
       </p>
-    </main>
+    </div>
   );
 }
 

@@ -107,8 +107,9 @@ function ReplaceDialog({ choice, programs, refusals, targets, onClose }: DialogP
   const title = `Replace your ${only === undefined ? 'programs' : (replacements[0]?.main.name ?? 'program')}?`;
   return (
     <FormDialog title={title} submitLabel="Replace" submit={replace} onClose={onClose}>
+      <p>Each file goes to the assignment beside it.</p>
       {programs.map(({ name }, i) => (
-        <Field key={i} label={`${name} is for`}>
+        <Field key={i} label={name}>
           <Select
             required
             options={options}

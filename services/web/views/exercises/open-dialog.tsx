@@ -14,6 +14,8 @@ import {
   type Opening,
 } from '../../coursework/saved-work/stored-work.ts';
 import type { SavedWork } from '../../coursework/saved-work/zip-writer.ts';
+import { hasNotes } from '../../data/storage/notes.ts';
+import { storage } from '../../data/storage/storage.ts';
 import { adoptStyles } from '../../styles/adopt.ts';
 import { FileProblems } from './file-problems.tsx';
 import styles from './open-dialog.css?inline';
@@ -36,6 +38,8 @@ export const localhostWords: Words = {
   untaken: 'Otherwise those of localhost are saved as a zip file.',
 };
 type Words = Readonly<typeof fileWords>;
+
+export const listNotes = (): readonly string[] => (hasNotes(storage) ? ['the notes of your report'] : []);
 
 export function hasOtherWork(work: SavedWork): boolean {
   const { replaced, conflicts, extra } = compareWork(collectWork(stores), work);
@@ -62,8 +66,8 @@ function Changes({ work, words, taken }: ChangesProps) {
     <>
       {replaced.length > 0 && (
         <p>
-          {words.source} has another version of <b>{formatAll(replaced.map(nameProgram))}</b>. You keep {words.own} in
-          Code, under “Show the other version”.
+          {words.source} has another version of <b>{formatAll(replaced.map(nameProgram))}</b>. The one{' '}
+          {words.inOwn.toLowerCase()} stays in Code, under “Show the other version”.
         </p>
       )}
       {conflicts.map((task) => (
@@ -132,8 +136,10 @@ export function OpenDialog({ title, words, work, onOpen, onClose, children }: Pr
         {offer('remove', `Remove the work ${words.inOwn.toLowerCase()} first`)}
         <p>
           For a shared computer. This removes{' '}
-          <b>{formatAll(['the student’s name', ...listWork(collectWork(stores)), ...listUnreadable()])}</b>. You cannot
-          undo it.
+          <b>
+            {formatAll(['the student’s name', ...listNotes(), ...listWork(collectWork(stores)), ...listUnreadable()])}
+          </b>
+          . You cannot undo it.
         </p>
       </div>
       {children}

@@ -15,10 +15,9 @@ import { collectWork, listWork, type Opening, storeWork, zipWork } from '../../c
 import type { RefusedWork } from '../../coursework/saved-work/zip-reader.ts';
 import type { SavedWork } from '../../coursework/saved-work/zip-writer.ts';
 import { droppedWork } from '../../data/storage/dropped-work.ts';
-import { hasNotes } from '../../data/storage/notes.ts';
 import { storage } from '../../data/storage/storage.ts';
 import { FileProblems } from './file-problems.tsx';
-import { fileWords, hasOtherWork, OpenDialog } from './open-dialog.tsx';
+import { fileWords, hasOtherWork, listNotes, OpenDialog } from './open-dialog.tsx';
 
 type Status =
   | { readonly is: 'idle' | 'removing' | 'removed' }
@@ -28,8 +27,6 @@ type Status =
   | ({ readonly is: 'refused'; readonly file: string } & RefusedWork);
 
 const listOwnWork = (): readonly string[] => listWork(collectWork(stores));
-
-const listNotes = (): readonly string[] => (hasNotes(storage) ? ['the notes of your report'] : []);
 
 async function saveWork(): Promise<void> {
   download(await zipWork(stores), `${nameFile('Lab programs', signature.value)}.zip`, 'application/zip');
