@@ -97,7 +97,7 @@ function ReplaceDialog({ choice, programs, refusals, targets, onClose }: DialogP
     return oldText !== text && isProgram(drafts, key, oldText);
   });
   const options = [
-    [unchosen, 'Choose an assignment'] as const,
+    [unchosen, 'Choose…'] as const,
     ...targets.map(
       ({ value, opened }) => [opened.key, labelEntry(value, choice.entries.value, packagedNames)] as const,
     ),
@@ -107,7 +107,7 @@ function ReplaceDialog({ choice, programs, refusals, targets, onClose }: DialogP
   const title = `Replace your ${only === undefined ? 'programs' : (replacements[0]?.main.name ?? 'program')}?`;
   return (
     <FormDialog title={title} submitLabel="Replace" submit={replace} onClose={onClose}>
-      <p>Each file goes to the assignment beside it.</p>
+      <p class="dropped-programs">Each file goes to the assignment beside it.</p>
       {programs.map(({ name }, i) => (
         <Field key={i} label={name}>
           <Select
