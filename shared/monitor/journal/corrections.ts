@@ -140,12 +140,18 @@ const lastUsOf = (kind: ConsoleEvent['kind'], { event }: Decision, { events, lim
   events.findLast((e) => e.kind === kind && e.node === event.node && e.trueUs < event.trueUs)?.trueUs ??
   event.trueUs - lookBackOf(limits);
 
-function findPolls(decision: Decision, surroundings: Surroundings): readonly RecordedMessage[] {
-  const { node, trueUs } = decision.event;
-  const startUs = lastUsOf('berkeley.round-started', decision, surroundings);
-  return surroundings.messages.filter(
-    ({ kind, from, sentUs }) => kind === 'berkeley.poll' && from === node && startUs <= sentUs && sentUs < trueUs,
+/** Without delays, a round ends in the instant in which it starts. */
+function findPolls(
+  { event }: Decision & { kind: 'round' },
+  { events, messages, limits }: Surroundings,
+): readonly RecordedMessage[] {
+  const { node, round, trueUs } = event;
+  const start = events.findLast(
+    (e) => e.kind === 'berkeley.round-started' && e.node === node && e.round === round && e.trueUs <= trueUs,
   );
+  const startUs = start?.trueUs ?? trueUs - lookBackOf(limits);
+  const isInRound = (sentUs: number): boolean => sentUs === startUs || (startUs < sentUs && sentUs < trueUs);
+  return messages.filter(({ kind, from, sentUs }) => kind === 'berkeley.poll' && from === node && isInRound(sentUs));
 }
 
 /** A leader that sends several polls to a member at once combines their reports. One that repeats a poll chooses one. */
