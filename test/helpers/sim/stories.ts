@@ -34,11 +34,18 @@ function calculate(side) {
   return /^(?:Math\.max)?[-+*/(),.\d ]+$/.test(formula) ? Function(`return ${formula}`)() : undefined;
 }
 
+/** `… = −600000 ms ≈ −600 s` is two equations. The second is in hundredths of a second, to which it is rounded. */
+function splitAtSeconds(line) {
+  const [, first, ms, s] = /^(.* (\S+)) ms ≈ (\S+) s$/.exec(line) ?? [];
+  return first === undefined ? line : [first, `${ms} / 10 ≈ ${s} × 100`];
+}
+
 /** Returns the number of equations that it could check. */
 export function expectTrueArithmetic({ steps }) {
   expect(JSON.stringify(steps.map(({ text, working }) => [text, working ?? []]))).not.toMatch(/undefined|NaN|null/);
   const equations = steps
     .flatMap(({ working = [] }) => working.map(plain))
+    .flatMap(splitAtSeconds)
     .map((line) => ({ line, values: line.split(/ [=≈] /).flatMap((side) => calculate(side) ?? []) }))
     .filter(({ values }) => values.length > 1);
   for (const { line, values } of equations)

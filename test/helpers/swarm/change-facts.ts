@@ -1,12 +1,8 @@
 /** Checks the changes and the partitions of a `journalRun` against its history and its timeline. It reads no sentence. */
 import { expect } from 'vitest';
-import { microsecondsOf, trueStateAt } from './journal-run.ts';
+import { commandOf } from '../../../shared/scenarios/text.ts';
+import { endOfFault, trueStateAt } from './journal-run.ts';
 
-const commandsOf = ({ edits, endUs }) =>
-  edits
-    .map((line) => line.split(' '))
-    .map(([time, verb, ...args]) => ({ atUs: microsecondsOf(time), verb, args }))
-    .filter(({ atUs }) => atUs <= endUs);
 const idOf = ({ nodeLabels }, name) => nodeLabels.nodes.find((node) => node.name === name)?.id;
 const keyOf = ({ kind, node, trueUs }) => `${trueUs} ${node} ${kind}`;
 const keysOf = (events, kinds) =>
@@ -17,18 +13,25 @@ const keysOf = (events, kinds) =>
 
 /** The links that the timeline has cut at `atUs`. Each is `from to`. */
 export function cutLinksAt(run, atUs) {
-  const given = commandsOf(run).filter((one) => one.atUs <= atUs);
-  const partitions = given.slice(given.findLastIndex(({ verb }) => verb === 'heal') + 1);
-  const links = partitions
-    .filter(({ verb }) => verb === 'partition')
-    .flatMap(({ args: [text] }) => {
-      const sides = text.split(/[/:]/).map((side) => side.split(',').map((name) => idOf(run, name)));
-      const senders = text.includes(':') ? sides.slice(0, 1) : sides;
+  const links = run.commands
+    .filter((one) => one.verb === 'partition' && one.atUs <= atUs && atUs < endOfFault(run, one))
+    .flatMap(({ sides: names, oneWay }) => {
+      const sides = names.map((side) => side.map((name) => idOf(run, name)));
+      const senders = oneWay ? sides.slice(0, 1) : sides;
       const others = (side) => sides.filter((other) => other !== side).flat();
       return senders.flatMap((side) => side.flatMap((from) => others(side).map((to) => `${from} ${to}`)));
     });
   return [...new Set(links)].toSorted();
 }
+
+/** The first time after `fromUs` at which no link is cut any more. */
+export const healAfter = (run, fromUs) =>
+  run.commands
+    .filter(({ verb }) => verb === 'partition')
+    .map((one) => endOfFault(run, one))
+    .toSorted((a, b) => a - b)
+    .find((us) => us > fromUs && us <= run.endUs && cutLinksAt(run, us).length === 0);
+
 const linksIn = (cuts) => [...new Set(cuts.flatMap(({ from, to }) => to.map((one) => `${from} ${one}`)))].toSorted();
 
 /** Whether a change of this kind is true of one of its events. */
@@ -58,9 +61,7 @@ function expectTrueChange(run, change) {
       if (!notedKinds.includes(kind) && kind !== 'stalled') expect(event.trueUs, context).toBe(fromUs);
     }
   } else if (kind === 'healed') {
-    const heals = commandsOf(run).filter(({ verb }) => verb === 'heal');
-    const endOf = ({ trueUs, lasts }) =>
-      Math.min(trueUs + (lasts ?? Infinity), ...heals.flatMap(({ atUs }) => (atUs >= trueUs ? atUs : [])));
+    const endOf = ({ trueUs, lasts }) => endOfFault(run, { atUs: trueUs, lasts: lasts ?? undefined });
     expect([...new Set(ended.map(endOf))], context).toEqual([fromUs]);
   } else if (kind === 'command') expect(commands[0].trueUs + commands[0].afterUs, context).toBe(fromUs);
   else {
@@ -97,17 +98,13 @@ export function expectTrueChanges(run) {
   expect(switchesIn(told), run.context).toEqual([...new Set(switchesIn(run.history))]);
 
   const listed = changes.flatMap(({ commands = [], fromUs }) => commands.map((command) => ({ command, fromUs })));
-  const nodesOf = ({ verb, args }) => (['partition', 'lose', 'delay'].includes(verb) ? [] : (idOf(run, args[0]) ?? []));
+  const verbOf = (one) => (one.verb === 'switch' ? one.verb : commandOf(one).verb);
   expect(
     [...new Set(listed.map(({ command }) => command))]
       .map(({ trueUs, afterUs, verb, nodes }) => `${trueUs + afterUs} ${verb} ${nodes}`)
       .toSorted(),
     run.context,
-  ).toEqual(
-    commandsOf(run)
-      .map((one) => `${one.atUs} ${one.verb} ${nodesOf(one)}`)
-      .toSorted(),
-  );
+  ).toEqual(run.commands.map((one) => `${one.atUs} ${verbOf(one)} ${idOf(run, one.node) ?? ''}`).toSorted());
   // A paused leader makes a switch when it runs again.
   for (const { command, fromUs } of listed.filter((one) => one.command.verb !== 'switch'))
     expect(fromUs - command.trueUs - command.afterUs, `${command.verb} in ${run.context}`).toBe(0);
@@ -129,9 +126,11 @@ export function expectTruePartition(run, partition) {
   const { fromUs, toUs, healedUs, cuts, rivals, isOver } = partition;
   const context = `the partition at ${fromUs} of ${run.context}`;
   expect(linksIn(cuts), context).toEqual(cutLinksAt(run, fromUs));
-  const commands = commandsOf(run);
-  const next = commands.find(({ atUs, verb }) => atUs > fromUs && (verb === 'heal' || verb === 'partition'));
-  expect(healedUs, context).toBe(next?.verb === 'heal' ? next.atUs : null);
+  const healUs = healAfter(run, fromUs) ?? null;
+  const isCutAgain = run.commands.some(
+    ({ atUs, verb }) => verb === 'partition' && atUs > fromUs && atUs < (healUs ?? Infinity),
+  );
+  expect(healedUs, context).toBe(isCutAgain ? null : healUs);
   // No step of it follows the next fault.
   const faults = run.history.filter(({ kind, trueUs }) => kind === 'node.stopped' && trueUs > (healedUs ?? Infinity));
   expect(toUs, context).toBeLessThanOrEqual(faults[0]?.trueUs ?? Infinity);
@@ -150,5 +149,5 @@ export function expectTruePartition(run, partition) {
     [...new Set(shared.flatMap(({ nodes }) => nodes))].toSorted((a, b) => a - b),
   );
   if (rivals !== null) expect(rivals.forUs ?? Infinity, context).toBe(shared.reduce((sum, { us }) => sum + us, 0));
-  if (healedUs !== null && !isOver) expect(commands.at(-1).atUs, context).toBeGreaterThanOrEqual(healedUs);
+  if (healedUs !== null && !isOver) expect(run.commands.at(-1).atUs, context).toBeGreaterThanOrEqual(healedUs);
 }

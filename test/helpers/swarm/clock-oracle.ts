@@ -7,7 +7,7 @@ import { errorAt, pendingAt } from '../../../shared/runtime/oracle.ts';
 import { expectTrueArithmetic, plain } from '../sim/stories.ts';
 import { cutLinksAt } from './change-facts.ts';
 import { areSame, arrowChecks, expectTrueFacts, expectTrueStep } from './fact-oracle.ts';
-import { arrowsIn, expectRecordedArrows, limitsAt, trueStateAt } from './journal-run.ts';
+import { arrowsIn, endOfFault, expectRecordedArrows, limitsAt, trueStateAt } from './journal-run.ts';
 
 const units = { ms: 1e3, s: 1e6, min: 60e6, h: 3_600e6 };
 
@@ -324,8 +324,10 @@ function errorsAt(run, atUs) {
 }
 
 /** The rounds or readings of a convergence, from the first that was refused or moved a clock by half the limit. */
-export function countRounds({ history }, { origin, fromUs, togetherUs, limits }) {
-  const during = history.filter(({ trueUs }) => trueUs >= fromUs && trueUs <= togetherUs);
+export function countRounds({ history }, { origin, fromUs, togetherUs, limits, starts }) {
+  // The time in which the nodes start is no part of the convergence.
+  const sinceUs = Math.max(fromUs, ...starts.map(({ atUs }) => atUs));
+  const during = history.filter(({ trueUs }) => trueUs >= sinceUs && trueUs <= togetherUs);
   const isLarge = (us) => Math.abs(us) > limits.inSyncUs / 2;
   const fromFirst = (events, isFirst) => (events.some(isFirst) ? events.slice(events.findIndex(isFirst)) : []);
   const offsetsOf = ({ node, trueUs }) =>
@@ -399,17 +401,14 @@ export function expectTrueConvergence(run, convergence) {
     drift: moved(() => true),
     stop: moved(() => switchAt(apartUs).sync === 'off'),
     partition: moved(() => lastCut?.verb === 'partition'),
-    scramble: were(() => run.edits.some((edit) => edit.endsWith(' scramble') && isNear(amountIn(edit), fromUs, 0))),
+    scramble: were(() => run.commands.some(({ verb, atUs }) => verb === 'scramble' && atUs === fromUs)),
     jumps: were((nodes) => nodes.length > 1 && areSame(nodes, stepped)),
     jump: were((nodes) => nodes.length === 1 && areSame(nodes, stepped)),
     restart: were((nodes) => haveReturned(nodes, firstUs)),
     restarts: ({ us, nodes }) => isSpread(us, peakUs) && haveReturned(nodes, samples.at(-1).atUs),
     heal: were(() => cutLinksAt(run, fromUs - 1).length > 0 && cutLinksAt(run, fromUs).length === 0),
     'fault-end': were(() =>
-      run.edits.some((edit) => {
-        const [, at, lasts = '0s'] = /^(\S+) (?:heal|(?:lose|delay) \S+ \S+ (\S+).*)$/.exec(edit) ?? [];
-        return at !== undefined && Math.abs(amountIn(at) + amountIn(lasts) - fromUs) < 1e5;
-      }),
+      run.commands.some((one) => one.links !== undefined && Math.abs(endOfFault(run, one) - fromUs) < 1e5),
     ),
     resumption: were(() => switchAt(fromUs - 1).sync === 'off' && switchAt(fromUs).sync === 'on'),
     thaw: were(() => happened(({ fault }) => fault === 'thaw').length > 0),
@@ -450,7 +449,8 @@ export function expectTrueConvergence(run, convergence) {
       continue;
     }
     if (label === name && !isReported(id, firstUs) && samples[0].errorsUs[column] === null) continue;
-    const { atUs } = samples.find(({ errorsUs }) => errorsUs[column] !== null);
+    const start = convergence.starts.find(({ node }) => node === id);
+    const { atUs } = start ?? samples.find(({ errorsUs }) => errorsUs[column] !== null);
     const us = errorAt(lineAt(run, id, atUs), atUs);
     expect(isNear(amountIn(label.slice(name.length)), us, 500 + Math.abs(us) / 200), `${label} of ${where}`).toBe(true);
   }

@@ -75,22 +75,40 @@ export function journalRun(
 ) {
   const experiment = prepareExperiment({ scenario: scenario.name, seed, instead, edits }, [scenario]);
   if (!experiment.ok) throw new Error(experiment.errors.join());
+  const context = `journalRun(${JSON.stringify(edits)}, ${JSON.stringify({ seed, instead, spanS, size, drifts })})`;
+  return { ...simulate(experiment, spanS * 1e6, context), edits };
+}
+
+/** The same for the whole of a scenario. */
+export const scenarioRun = (scenario) => simulate({ scenario, edits: [] }, scenario.span, scenario.name);
+
+function simulate(experiment, spanUs, context) {
+  const { scenario, edits } = experiment;
   const cluster = new SimulatedCluster(experiment);
   const journal = new Journal();
-  while (cluster.uptoUs < spanS * 1e6 && !cluster.isOver)
-    for (const frame of cluster.tick()) if (frame.type === 'journal') journal.add(frame);
+  const frames = [cluster.hello(1, 0)];
+  while (cluster.uptoUs < spanUs && !cluster.isOver) frames.push(...cluster.tick());
+  for (const frame of frames) if (frame.type === 'journal') journal.add(frame);
   const { history } = cluster;
-  const context = `journalRun(${JSON.stringify(edits)}, ${JSON.stringify({ seed, instead, spanS, size, drifts })})`;
+  const timeline = [...scenario.timeline, ...edits.flatMap(({ at, action }) => (action ? { ...action, at } : []))];
+  const switches = edits.flatMap(({ at, kind }) => (kind === 'switch' ? { verb: kind, at } : []));
+  const commands = [...timeline, ...switches]
+    .filter(({ at }) => at <= cluster.uptoUs)
+    .map(({ at, ...action }) => ({ ...action, atUs: at }))
+    .toSorted((a, b) => a.atUs - b.atUs);
   return {
+    recorded: () => cluster.between(0, Infinity),
+    checked: { ...cluster.run, scenario: { ...scenario, timeline, span: cluster.uptoUs } },
     history,
+    frames,
     messages: trueMessagesIn(history),
-    states: trueStatesIn(history, edits, scenario),
+    states: trueStatesIn(history, commands, scenario),
     journal,
     nodeLabels: labelNodes(scenario.nodes),
-    edits,
+    commands,
     endUs: cluster.uptoUs,
-    setup: firstSetupOf(experiment.scenario),
-    clockSettings: configOf(experiment.scenario, 'member'),
+    setup: firstSetupOf(scenario),
+    clockSettings: configOf(scenario, 'member'),
     context,
   };
 }
@@ -150,18 +168,15 @@ function trueMessagesIn(history) {
 }
 
 /** When each node entered a state. A history has no pauses or stalls, so those come from the timeline. */
-function trueStatesIn(history, edits, { nodes }) {
+function trueStatesIn(history, commands, { nodes }) {
   const recorded = history.flatMap(({ kind, node, trueUs: atUs }) =>
     kind === 'node.started' || kind === 'node.stopped' ? [{ node, atUs, verb: kind }] : [],
   );
-  const commanded = edits.flatMap((line) => {
-    const [time, verb, name, lasts] = line.split(' ');
+  const commanded = commands.flatMap(({ atUs, verb, node: name, lasts }) => {
     if (!['pause', 'resume', 'stall'].includes(verb)) return [];
-    const [node, atUs] = [nodes.find((one) => one.name === name).id, microsecondsOf(time)];
+    const node = nodes.find((one) => one.name === name).id;
     const end =
-      lasts === undefined
-        ? []
-        : [{ node, atUs: atUs + microsecondsOf(lasts), verb: verb === 'stall' ? 'unstall' : 'resume' }];
+      lasts === undefined ? [] : [{ node, atUs: atUs + lasts, verb: verb === 'stall' ? 'unstall' : 'resume' }];
     return [{ node, atUs, verb }, ...end];
   });
   const states = [];
@@ -188,7 +203,9 @@ function trueStatesIn(history, edits, { nodes }) {
   return states;
 }
 
-export const microsecondsOf = (text) => Math.round(Number.parseFloat(text) * (text.endsWith('ms') ? 1e3 : 1e6));
+/** When a link fault of the timeline ends: by itself, or at the next `heal`. */
+export const endOfFault = ({ commands }, { atUs, lasts = Infinity }) =>
+  Math.min(atUs + lasts, commands.find((one) => one.verb === 'heal' && one.atUs >= atUs)?.atUs ?? Infinity);
 
 /** `starting`, `running`, `paused` or `down`, after the events of that instant. A stall counts as a pause. */
 export const trueStateAt = ({ states }, node, atUs) =>

@@ -6,9 +6,9 @@ import { describeFact } from '../../../shared/monitor/sentences/facts.ts';
 import { headlineOf } from '../../../shared/monitor/steps/election/facts.ts';
 import { summaryOf } from '../../../shared/monitor/steps/partition.ts';
 import { explainerOf } from '../../../shared/monitor/steps/tell.ts';
-import { cutLinksAt } from './change-facts.ts';
+import { cutLinksAt, healAfter } from './change-facts.ts';
 import { areSame, arrowChecks, expectTrueFacts, expectTrueStep } from './fact-oracle.ts';
-import { expectRecordedArrows, microsecondsOf, trueStateAt } from './journal-run.ts';
+import { expectRecordedArrows, trueStateAt } from './journal-run.ts';
 
 const membersOf = ({ nodeLabels }) => nodeLabels.nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
 const leadKinds = ['election.elected', 'election.stepped-down', 'node.started'];
@@ -23,12 +23,6 @@ const trueLeadersAt = (run, atUs) =>
 /** The console notices a pause, and its end, with its next snapshot. */
 const aroundPauses = (run, atUs) =>
   run.states.some(({ state }) => state === 'paused') ? [atUs, atUs - 110_000, atUs + 110_000] : [atUs];
-
-const healAfter = (run, fromUs) =>
-  run.edits
-    .filter((line) => line.endsWith(' heal'))
-    .map((line) => microsecondsOf(line.split(' ')[0]))
-    .find((us) => us > fromUs);
 
 const areLeaders = (run, ids, atUs) => aroundPauses(run, atUs).some((us) => areSame(ids, trueLeadersAt(run, us)));
 const isReceived = ({ outcome }) => outcome === 'received';
@@ -243,7 +237,7 @@ function electionChecks(run, election, drawn = [], shown = []) {
 }
 
 /** `expectTruePartition` checks the episode's cuts, its end and its rivals. */
-function partitionChecks(run, { fromUs, toUs, healedUs, cuts, rivals }) {
+function partitionChecks(run, { fromUs, toUs, healedUs, cuts, rivals, events }) {
   const lastedUs = healedUs === null ? null : healedUs - fromUs;
   const timesUs = {
     beginning: fromUs - 1,
@@ -254,6 +248,10 @@ function partitionChecks(run, { fromUs, toUs, healedUs, cuts, rivals }) {
     cuts: (fact) => fact.cuts === cuts && !fact.isRest,
     rivals: ({ nodes, forUs }) => nodes === rivals.nodes && forUs === rivals.forUs,
     leaders: ({ moment, leaders }) => moment in timesUs && areLeaders(run, leaders, timesUs[moment]),
+    'later-steps-omitted': () =>
+      run.history.some(
+        ({ kind, trueUs }) => leadKinds.includes(kind) && events.at(-1).trueUs <= trueUs && trueUs <= toUs,
+      ),
     'partition-length': (fact) => fact.lastedUs === lastedUs,
   };
 }
