@@ -20,6 +20,8 @@ const wordings = {
   ...readingWordings,
 };
 
+export const factKinds: readonly string[] = Object.keys(wordings);
+
 export type Fact = FactOf<typeof wordings>;
 
 /** Without a full stop, for a heading or a line of a calculation. */

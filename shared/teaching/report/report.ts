@@ -35,7 +35,7 @@ const places: Readonly<Record<RuntimeName, string>> = {
 };
 
 /** The algorithm with which the clocks began, and each that a switch brought in before they agreed. */
-export function clockAlgorithmsOf(
+function clockAlgorithmsOf(
   { setup, fromUs, togetherUs, toUs }: Convergence,
   { episodes }: ReportedRun,
 ): readonly string[] {

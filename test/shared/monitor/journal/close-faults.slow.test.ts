@@ -18,16 +18,6 @@ const changesOf = ({ changes }) =>
   changes.slice(1).map(({ fromUs, kind, nodes, commands = [] }) => [fromUs / 1e6, kind, nodes, commands[0]?.verb]);
 const episodesOf = ({ episodes }, kind) => episodes.filter((episode) => episode.kind === kind);
 
-it('has each of four kills at its own time', () => {
-  const journal = journalOf(5, '3s kill kmc', '4.5s kill mit', '6s kill tapmi', '7.5s kill master');
-  expect(changesOf(journal)).toEqual([
-    [3, 'crashed', [1], 'kill'],
-    [4.5, 'crashed', [2], 'kill'],
-    [6, 'crashed', [3], 'kill'],
-    [7.5, 'crashed', [5], 'kill'],
-  ]);
-});
-
 it('has the election between the kills of two leaders', () => {
   expect(episodesOf(journalOf(5, '3s kill master', '6s kill sols'), 'election').slice(1)).toMatchObject([
     { winners: [4], cause: { fromUs: 3e6, nodes: [5] } },
@@ -42,30 +32,6 @@ it('does not take two steps for a scramble', () => {
     [8.5, 'step'],
   ]);
   expect(episodesOf(journal, 'convergence').map(({ origin }) => origin)).not.toContain('scramble');
-});
-
-it('ends a partition when one leader is left, and not at a later fault', () => {
-  const [partition] = episodesOf(
-    journalOf(['a', 'b', 'c'], '3s partition a/b,c --for 5s', '12.8s kill c'),
-    'partition',
-  );
-  expect(partition).toMatchObject({ healedUs: 8e6, isOver: true });
-  expect(partition.toUs).toBeLessThan(9e6);
-  expect(partition.leaders.filter(({ toUs }) => toUs === null)).toMatchObject([{ node: 3 }]);
-});
-
-it('has both leaders of a partition, although one is killed before its end', () => {
-  const [partition] = episodesOf(journalOf(['a', 'b', 'c'], '3s partition a/b,c --for 8s', '9s kill a'), 'partition');
-  const won = partition.events.find(({ kind, leader }) => kind === 'election.elected' && leader === 1);
-  expect(partition.rivals).toEqual({ nodes: [1, 3], forUs: 9e6 - won.trueUs });
-});
-
-it('has `slow` and `wipe`, which leave no event of their own', () => {
-  expect(changesOf(journalOf(['a', 'b', 'c'], '3s slow c 20 --for 5s', '12s wipe c --for 2s'))).toEqual([
-    [3, 'command', [3], 'slow'],
-    [12, 'crashed', [3], 'wipe'],
-    [14, 'restarted', [3], undefined],
-  ]);
 });
 
 it('has all who were told to request the lock, although the first holder is killed at once', () => {

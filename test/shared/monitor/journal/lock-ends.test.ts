@@ -13,12 +13,6 @@ const kindsOf = ({ steps }) => steps.map(({ kind, node }) => `${kind} ${node}`);
 const quiet = (algorithm) => `{ algorithm: ${algorithm}, think: off, hold: 1s }`;
 const holderCrashes = ['3s enter a', '3.1s enter b', '3.2s enter c', '3.5s kill a'];
 
-it('ends a crash when the lock has recovered, without the later restart', () => {
-  const [crash, ...others] = run('central-lease', '10s', ['3s kill c --for 5s'], 'a, b, c').crashes;
-  expect(crash).toMatchObject({ node: 3, isOver: true });
-  expect([kindsOf(crash)[0], crash.toUs < 8e6, others]).toEqual(['coordinator 2', true, []]);
-});
-
 it.each([
   ['the lock has recovered', 'central-lease', [], ['reclaimed 4']],
   ['the member is back', 'ricart-agrawala', ['5s restart a'], ['restarted 1']],

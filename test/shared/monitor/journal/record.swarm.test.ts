@@ -1,7 +1,7 @@
 import { it } from 'vitest';
-import { expectTrueRecord } from '../../../helpers/swarm/record-oracle.ts';
+import { expectTrueRecord, mixedRun } from '../../../helpers/swarm/record-oracle.ts';
 import { swarm } from '../../../helpers/swarm/swarm.ts';
 
 it('records runs with mixed faults truly', () => {
-  swarm(10, expectTrueRecord, 'of-the-day');
+  swarm(10, (seed) => expectTrueRecord(mixedRun(seed)), 'of-the-day');
 });

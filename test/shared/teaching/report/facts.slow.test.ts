@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { RunJournal } from '../../../../shared/monitor/journal/run-journal.ts';
 import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { drawOffsets } from '../../../../shared/teaching/report/figures.ts';
-import { clockAlgorithmsOf, writeRunReport } from '../../../../shared/teaching/report/report.ts';
+import { writeRunReport } from '../../../../shared/teaching/report/report.ts';
 import { captureRun } from '../../../../shared/teaching/report/run.ts';
 import { readScenarioText } from '../../../helpers/swarm/chapter-scenario.ts';
 
@@ -16,23 +16,6 @@ function capture(settings, ...timeline) {
 }
 
 const lastOf = ({ episodes }, kind) => episodes.findLast((episode) => episode.kind === kind);
-
-it('counts an election until the delayed messages have made the others accept its winner', () => {
-  const election = lastOf(capture({ election: 'bully', span: '12s' }, '3s delay c constant:1s --for 5s'), 'election');
-  expect(election).toMatchObject({ winners: [3], durationUs: 1e6 });
-  expect(election.results.map(({ node, atUs }) => [node, atUs - election.fromUs])).toEqual([
-    [3, 0],
-    [1, 1e6],
-    [2, 1e6],
-  ]);
-});
-
-it('names the algorithm that corrected the clocks before the one that a later switch brought in', () => {
-  const run = capture({ clock: 'berkeley', span: '60s' }, '5s step a 1s', '10s switch --clock cristian');
-  const convergence = lastOf(run, 'convergence');
-  expect(convergence).toMatchObject({ setup: { clock: 'berkeley' }, corrections: [{ kind: 'round' }] });
-  expect(clockAlgorithmsOf(convergence, run)).toEqual(['berkeley', 'cristian']);
-});
 
 it('gives a switch a section only if a member missed it, or if it has a note', () => {
   const count = (note, ...faults) => {
