@@ -1,31 +1,16 @@
-/** Joins the notes that two addresses have stored, in the format of `notes.ts`. */
-import { isObject, parseJson } from '../../../../shared/core/json.ts';
-
-const marker = { format: 'lockstep-notes', version: 2 };
-
-interface Run {
-  readonly id: string;
-  readonly notes: Readonly<Record<string, unknown>>;
-  readonly leftOut: readonly unknown[];
-}
-
-const isRun = (run: unknown): run is Run =>
-  isObject(run) && typeof run.id === 'string' && isObject(run.notes) && Array.isArray(run.leftOut);
+/** Joins the notes that two addresses have stored. */
+import { formatRuns, parseRuns, type StoredChoices } from './notes.ts';
 
 /** The runs for which the student has chosen something. Returns `undefined` if a later version has written them. */
-export function listNotedRuns(text = ''): readonly Run[] | undefined {
-  const stored = parseJson(text);
-  if (isObject(stored) && Number(stored.version) > marker.version) return undefined;
-  const runs = isObject(stored) && Array.isArray(stored.runs) ? stored.runs.filter(isRun) : [];
-  return runs.filter(({ notes, leftOut }) => Object.keys(notes).length > 0 || leftOut.length > 0);
-}
+export const listNotedRuns = (text?: string): readonly StoredChoices[] | undefined =>
+  parseRuns(text)?.filter(({ notes, leftOut }) => Object.keys(notes).length > 0 || leftOut.length > 0);
 
 function joinNotes(own: string, other: string): string {
   if (own.includes(other)) return own;
   return other.includes(own) ? other : `${own}\n\n${other}`;
 }
 
-function joinRuns(own: Run, other: Run): Run {
+function joinRuns(own: StoredChoices, other: StoredChoices): StoredChoices {
   const notes = Object.keys({ ...own.notes, ...other.notes }).map((key) => [
     key,
     joinNotes(String(own.notes[key] ?? ''), String(other.notes[key] ?? '')),
@@ -39,5 +24,5 @@ export function mergeNotes(ownText: string | undefined, otherText: string): stri
   const other = listNotedRuns(otherText);
   if (own === undefined || other === undefined) return undefined;
   const runs = [...Map.groupBy([...own, ...other], ({ id }) => id).values()].map((same) => same.reduce(joinRuns));
-  return JSON.stringify({ ...marker, runs });
+  return formatRuns(runs);
 }

@@ -13,7 +13,7 @@ const maxRuns = 50;
 
 type Areas = Pick<StoredData, 'browser' | 'tab'>;
 
-interface StoredChoices {
+export interface StoredChoices {
   readonly id: string;
   readonly notes: Readonly<Record<string, unknown>>;
   readonly leftOut: readonly unknown[];
@@ -33,11 +33,15 @@ const isStoredChoices = (run: unknown): run is StoredChoices =>
   isObject(run) && typeof run.id === 'string' && isObject(run.notes) && Array.isArray(run.leftOut);
 
 /** Returns `undefined` if a later version has written them. */
-function readRuns({ browser }: Areas): readonly StoredChoices[] | undefined {
-  const stored = parseJson(browser.read(notesKey) ?? '');
+export function parseRuns(text = ''): readonly StoredChoices[] | undefined {
+  const stored = parseJson(text);
   if (isObject(stored) && Number(stored.version) > marker.version) return undefined;
   return isObject(stored) && Array.isArray(stored.runs) ? stored.runs.filter(isStoredChoices) : [];
 }
+
+export const formatRuns = (runs: readonly StoredChoices[]): string => JSON.stringify({ ...marker, runs });
+
+const readRuns = ({ browser }: Areas): readonly StoredChoices[] | undefined => parseRuns(browser.read(notesKey));
 
 function readOldNotes({ tab }: Areas): StoredChoices['notes'] {
   const stored = parseJson(tab.read(notesKey) ?? '');
@@ -53,7 +57,7 @@ export function notesOf(areas: Areas, id: string): RunNotes {
   function write(changes: Partial<StoredChoices>): void {
     const { browser } = areas;
     const others = readRuns(areas)?.filter((run) => run.id !== id);
-    const text = JSON.stringify({ ...marker, runs: [...(others ?? []), { ...read(), ...changes }].slice(-maxRuns) });
+    const text = formatRuns([...(others ?? []), { ...read(), ...changes }].slice(-maxRuns));
     // What a later version has stored stays as it is, also after the first change.
     if (others === undefined || browser.unsavedKeys().includes(notesKey)) browser.hold(notesKey, text);
     else browser.write(notesKey, text);
