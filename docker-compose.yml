@@ -12,7 +12,8 @@ name: lockstep
 
 # Settings for every container, including Prometheus and Grafana.
 x-hardened: &hardened
-  restart: unless-stopped
+  # With any other policy, even `on-failure`, a forgotten cluster can start again after a reboot.
+  restart: "${RESTART_POLICY:-no}"
   stop_grace_period: 5s
   read_only: true
   cap_drop: [ALL]
@@ -32,6 +33,8 @@ x-program: &program
 # A node of the cluster. It waits only for the key, because nodes must tolerate missing peers anyway.
 # Each one has a `hostname`, because `docker network connect` restores that name, and not the name of the service.
 x-peer: &peer
+  # The script starts the program again after a crash.
+  command: ["bash", "services/node/supervise.sh", "node", "services/node/main.ts"]
   volumes: ["cluster-key:/run/lockstep:ro"]
   networks: [cluster]
   depends_on: {key: {condition: service_completed_successfully}}
@@ -201,7 +204,7 @@ services:
   console:
     <<: [*hardened, *program, *peer]
     hostname: console
-    command: ["node", "services/console/main.ts"]
+    command: ["bash", "services/node/supervise.sh", "node", "services/console/main.ts"]
     # More memory than a node has, for the history of all nodes.
     deploy: {resources: {limits: {memory: 256M, cpus: "0.50", pids: 128}}}
     volumes: ["cluster-key:/run/lockstep:ro", "console-token:/var/lib/lockstep"]
@@ -211,7 +214,7 @@ services:
       CONSOLE_PORT: "8080"
       METRICS_PORT: "4100"
       TOKEN_FILE: /var/lib/lockstep/token
-      # The last five runs, for their reports.
+      # The last runs, for their reports.
       RUNS_DIR: /var/lib/lockstep/runs
       # The URLs at which a browser reaches the published ports: on this host, or through a proxy.
       PUBLIC_URL: "${PUBLIC_URL:-http://127.0.0.1:${CONSOLE_PORT:-8080}}"

@@ -33,7 +33,7 @@ export const launcherVariables: readonly string[] = [
 /** Only docker-compose.yml reads these. */
 const composeVariables: readonly string[] = [
   ...['GRAFANA_PORT', 'PROMETHEUS_PORT', 'PROMETHEUS_CONFIG', 'LOCKSTEP_BIND', 'LOCKSTEP_VERSION', 'LOCKSTEP_IMAGE'],
-  'NO_NEW_PRIVILEGES',
+  ...['NO_NEW_PRIVILEGES', 'RESTART_POLICY'],
 ];
 
 interface Assignment {

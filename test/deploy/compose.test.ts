@@ -66,6 +66,17 @@ describe('the security posture', () => {
   });
 });
 
+test.each([
+  ['the checked-in file', text],
+  ['a generated file', generateComposeFile(text, { members: 12 })],
+  ["a release's file", withImage(generateComposeFile(text, { members: 5 }), 'localhost/owner/name:1.2.3')],
+])('Docker starts no container of %s after a reboot, and a script restarts the nodes and the console', (_, file) => {
+  const { services }: Compose = parse(file, { merge: true });
+  const { key, lockstep, prometheus, grafana, ...supervised } = services;
+  for (const { restart } of Object.values(services)) expect(byDefault(restart)).toBe('no');
+  for (const { command } of Object.values(supervised)) expect(command).toContain('services/node/supervise.sh');
+});
+
 describe('one image', () => {
   const ours = Object.values(compose.services).filter(({ image }) => image?.startsWith('lockstep/'));
 

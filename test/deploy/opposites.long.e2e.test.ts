@@ -49,7 +49,6 @@ test('a container that is missing from CLUSTER waits, and the console names it',
   onTestFinished(() => here.compose('rm', '--stop', '--force', 'p6'));
   await here.compose('up', '--detach', '--no-build', '--no-deps', 'p6');
   await untilState('the console knows of node 6', ({ unlistedId }) => unlistedId === 6);
-  const container = (await here.compose('ps', '--quiet', 'p6')).trim();
-  expect((await here.docker('inspect', '--format', '{{.RestartCount}}', container)).trim()).toBe('0');
+  expect(await here.compose('logs', 'p6')).not.toContain('and starts again');
   expect(await here.compose('logs', 'console')).toContain('Node 6 has a container');
 });

@@ -78,7 +78,7 @@ test('the folder is read-only', async () => {
   );
 });
 
-test('a program that fails keeps its node down without restarts of the container, until it is fixed', async () => {
+test('a program that fails keeps its node down without restarts, until it is fixed', async () => {
   const { here, observed } = running;
   const file = join(folder, 'bully.py');
   const source = readFileSync(file, 'utf8');
@@ -96,9 +96,8 @@ test('a program that fails keeps its node down without restarts of the container
     output: expect.stringContaining('ZeroDivisionError'),
   });
   const container = (await here.compose('ps', '--quiet', 'kmc')).trim();
-  expect((await here.docker('inspect', '--format', '{{.State.Status}} {{.RestartCount}}', container)).trim()).toBe(
-    'running 0',
-  );
+  expect((await here.docker('inspect', '--format', '{{.State.Status}}', container)).trim()).toBe('running');
+  expect(await here.compose('logs', 'kmc')).not.toContain('and starts again');
   expect(await here.docker('top', container)).not.toContain('python');
 
   writeFileSync(file, source);

@@ -1,5 +1,5 @@
 /**
- * Keeps a node down after the user's program has failed. If the process exited, a container engine would restart it
+ * Keeps a node down after the user's program has failed. If the process exited, its supervisor would restart it
  * again and again, and the console would never learn the cause. So the process stays, reports the failure, and waits
  * for the user to restart the node.
  */
