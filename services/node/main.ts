@@ -8,8 +8,9 @@ import { createLog, routineLevel } from '../common/log.ts';
 import { version } from '../common/package.ts';
 import { Printer } from '../common/printer.ts';
 import { restoreSourcePositions } from '../common/stack-trace.ts';
+import { containerStartUs, isUnderCompose } from './control/container.ts';
 import { waitWhileKilled } from './control/killed.ts';
-import { isUnderCompose, waitUnlisted } from './control/unlisted.ts';
+import { waitUnlisted } from './control/unlisted.ts';
 import { startNode } from './node.ts';
 import { waitAfterFailure } from './program/after-failure.ts';
 import { warmUp } from './warm-up.ts';
@@ -38,14 +39,16 @@ const { config } = result;
 const { port } = config.self;
 const hostClock = initTrueTime(config.trueTime);
 const log = createLog(config.self.name, config.logLevel, config.logFormat);
+// This process may end before the console asks.
+containerStartUs();
 await waitWhileKilled(config, log);
 const reportReady = (): void => void process.send?.({ type: 'ready' });
 warmUp(config.node);
 const node = startNode(config, version, log, hostClock, (reason) => exitWithErrors([reason]));
 
 /**
- * Keeps the node down after the user's program has failed. Exits when the operator restarts the node, so that the
- * container engine starts a fresh process.
+ * Keeps the node down after the user's program has failed. Exits when the operator restarts the node, so that its
+ * supervisor starts a fresh process.
  */
 async function stayDown(error: ProgramError): Promise<never> {
   process.once('disconnect', () => process.exit(1));

@@ -95,6 +95,14 @@ test('has each step once in the order of chapter 1: the buttons, and then the co
   );
 });
 
+test('has each step once after a node has restarted inside its container', async () => {
+  const { incarnation } = named(await state(), 'sols');
+  await pressButton(here, 'restart', 'sols');
+  await waitFor('sols runs again', (now) => named(now, 'sols').incarnation > incarnation && inStep(now));
+  await expectWholeStory();
+  expect(terminal).not.toContain('sols (via console)');
+});
+
 test('has each step once after Compose has hidden a container', async () => {
   await killAndRevive(
     'sols',

@@ -17,8 +17,8 @@ import { closeCodes } from '../../common/net/close-codes.ts';
 import type { WallAnchor } from '../../common/wall-anchor.ts';
 import type { Config } from '../config.ts';
 import type { SendCommand } from '../control/process-control.ts';
-import { HiddenProcesses } from './hidden-processes.ts';
-import { ProcessTracker } from './process-tracker.ts';
+import { ContainerTracker } from './container-tracker.ts';
+import { HiddenContainers } from './hidden-containers.ts';
 
 export interface LogRelay {
   isRelayed(node: NodeRecord): boolean;
@@ -28,7 +28,7 @@ export interface LogRelay {
   handleFrame(node: NodeRecord, frame: NodeFrame): void;
   /** Call this with the close code of each connection to a node. */
   handleClose(node: NodeRecord, code: number): void;
-  /** Returns a function that also notes when a node has agreed to end its own process. */
+  /** Returns a function that also notes when a node has agreed to kill itself. */
   watchCommands(send: SendCommand): SendCommand;
 }
 
@@ -41,8 +41,8 @@ type OpenLog = (name: string, atUs: () => number) => Logger;
 type PrintEvents = (events: readonly HistoryEvent[]) => void;
 
 interface RelayedNode {
-  readonly process: ProcessTracker;
-  /** Whether the node was killed, and waits in a new process. A restart then happens within that process. */
+  readonly container: ContainerTracker;
+  /** Whether the node was killed, and waits in a new process. */
   isWaiting: boolean;
   print: PrintEvents | undefined;
 }
@@ -58,14 +58,14 @@ export function createLogRelay(
   // The service `key` of docker-compose.yml touches this file.
   const startMarker = join(dirname(config.keyFile), 'compose-started');
   const lastComposeStart = (): number | undefined => statSync(startMarker, { throwIfNoEntry: false })?.mtimeMs;
-  const hidden = new HiddenProcesses(config.tokenFile && join(dirname(config.tokenFile), 'hidden-processes'));
+  const hidden = new HiddenContainers(config.tokenFile && join(dirname(config.tokenFile), 'hidden-containers'));
   const startedUs = trueNow();
   const nodes = new Map<NodeRecord, RelayedNode>();
   const beingKilled = new Set<string>();
 
   function stateOf(node: NodeRecord): RelayedNode {
     const state = nodes.get(node) ?? {
-      process: new ProcessTracker(lastComposeStart, hidden.get(node.name)),
+      container: new ContainerTracker(lastComposeStart, hidden.get(node.name)),
       isWaiting: false,
       print: undefined,
     };
@@ -80,27 +80,23 @@ export function createLogRelay(
       const state = stateOf(node);
       if (frame.type === 'events') state.print?.(frame.events.filter(({ seq }) => seq > node.seq));
       if (frame.type !== 'hello' && frame.type !== 'down') return;
-      if (frame.processUs !== undefined) {
-        state.process.recordProcess(frame.processUs);
-        if (state.process.isHidden) hidden.set(node.name, frame.processUs);
-      }
       state.isWaiting = frame.type === 'down';
       beingKilled.delete(node.name);
-      if (frame.type === 'hello' && frame.incarnation !== node.incarnation)
-        state.print = state.process.isHidden
+      if (frame.type !== 'hello' || frame.containerUs === undefined) return;
+      state.container.recordStart(frame.containerUs);
+      if (state.container.isHidden) hidden.set(node.name, frame.containerUs);
+      if (frame.incarnation !== node.incarnation)
+        state.print = state.container.isHidden
           ? createPrinter(node.name, config, limitsNow, openLog, startedUs)
           : undefined;
     },
     handleClose(node, code) {
-      if (code === closeCodes.leaving) stateOf(node).process.recordStop(trueNow());
+      if (code === closeCodes.leaving) stateOf(node).container.recordStop(trueNow());
     },
     watchCommands: (send) => async (node, verb, args) => {
       const reply = await send(node, verb, args);
       // The frame that says that the node waits can arrive between the command and its reply.
-      const { process, isWaiting } = stateOf(node);
-      if (reply.ok && !isWaiting && verb === 'restart') process.recordOwnEnd();
-      if (reply.ok && !isWaiting && verb === 'kill') process.recordReplacement();
-      if (reply.ok && !isWaiting && verb === 'kill') beingKilled.add(node.name);
+      if (reply.ok && verb === 'kill' && !stateOf(node).isWaiting) beingKilled.add(node.name);
       return reply;
     },
   };

@@ -60,6 +60,7 @@ const frameSchema = z.discriminatedUnion('type', [
     incarnation: count,
     trueUs: count,
     processUs: count.optional(),
+    containerUs: count.optional(),
     setup: z.object({ number: count, ...setup }).optional(),
     generation: count.optional(),
     summary: z.array(z.unknown()).optional(),
@@ -68,7 +69,7 @@ const frameSchema = z.discriminatedUnion('type', [
       .optional(),
   }),
   /** The node was killed by a command, and stays down for `forUs` microseconds. */
-  z.object({ type: z.literal('down'), forUs: count, processUs: count.optional() }),
+  z.object({ type: z.literal('down'), forUs: count }),
   /** The user's program failed, and the node stays down until it is restarted. */
   z.object({
     type: z.literal('failed'),

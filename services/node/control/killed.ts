@@ -1,7 +1,7 @@
 /**
  * Kills a node from inside its container, and keeps it down.
  *
- * If the process exited, the container engine would start it again at once. So it replaces its program, which closes
+ * If the process exited, its supervisor would start it again at once. So it replaces its program, which closes
  * its connections without a word, as a crash does. The new program has no incarnation and no clock, and connects to no
  * peer. It answers only health checks and the console, which can restart the node.
  *
@@ -9,7 +9,7 @@
  */
 import { type Duration, elapsed, later, shortest, type TrueTime } from '../../../shared/core/time.ts';
 import { maxFaultDuration } from '../../../shared/runtime/faults/types.ts';
-import { processStartUs, trueNow } from '../../common/clock.ts';
+import { trueNow } from '../../common/clock.ts';
 import type { Config } from '../../common/config/node-config.ts';
 import type { Logger } from '../../common/log.ts';
 import { serveWhileDown } from './down-server.ts';
@@ -43,7 +43,7 @@ export async function waitWhileKilled(config: Config, log: Logger): Promise<void
   const server = serveWhileDown(config, {
     missing: () =>
       `a restart: the operator killed this node, and it starts again in ${Math.ceil(remainingUs() / 1e6)} s`,
-    frame: () => ({ type: 'down', forUs: remainingUs(), processUs: processStartUs() }),
+    frame: () => ({ type: 'down', forUs: remainingUs() }),
     refusal: `${self.name} was killed by the operator: restart it first`,
   });
   log.warn(

@@ -1,12 +1,8 @@
 /**
- * Keeps a container waiting whose node is missing from CLUSTER, as when a user has copied a service. If the process
- * exited, Docker would start it again and again. The console dials only the nodes of CLUSTER, so this node calls it.
+ * Keeps a container waiting whose node is missing from CLUSTER, as when a user has copied a service. The console
+ * dials only the nodes of CLUSTER, so this node calls it.
  */
-import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-
-/** The service `key` of docker-compose.yml writes this file. */
-export const isUnderCompose = (): boolean => existsSync('/run/lockstep/compose-started');
 
 const callEveryMs = 5_000;
 

@@ -4,6 +4,7 @@ import { bootId, processStartUs } from '../../common/clock.ts';
 import { type NodeCommand, parseNodeCommand } from '../../common/control/commands.ts';
 import type { NodeContext } from '../context.ts';
 import { generationOf, setupOf } from '../metrics/state-response.ts';
+import { containerStartUs } from './container.ts';
 import type { History } from './history.ts';
 import { prepareProcessFault } from './process-faults.ts';
 import { stayInside } from './stay.ts';
@@ -37,6 +38,7 @@ export function toWatchedNode(
       role: self.role,
       incarnation: identity.incarnation,
       processUs: processStartUs(),
+      containerUs: containerStartUs(),
       ...setupOf(runtime().snapshot()),
       ...generationOf(runtime().snapshot()),
     }),

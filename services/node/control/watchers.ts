@@ -30,6 +30,8 @@ export interface NodeHello {
   readonly incarnation: number;
   /** When this process began. */
   readonly processUs: number;
+  /** When Docker Compose last started the node's container. */
+  readonly containerUs?: number | undefined;
   /** The algorithms that a member currently runs, and the number of the switch that selected them. */
   readonly setup?: Choice & { readonly number: number };
   /** The generation of the member's lock: the number of the switch that started this lock. */

@@ -16,6 +16,8 @@ export interface HelloFrame {
   readonly trueUs: number;
   /** When the node's process began. A killed node may wait in that process before its incarnation begins. */
   readonly processUs?: number;
+  /** When Docker Compose last started the node's container, which outlives the node's crashes. */
+  readonly containerUs?: number;
   readonly setup?: SetupView;
   readonly generation?: number;
   /** The node's state at `trueUs`, if the node will leave out events that the console lacks. */
@@ -34,7 +36,7 @@ export type NodeFrame =
   | HelloFrame
   | { readonly type: 'events'; readonly events: readonly HistoryEvent[]; readonly unreadable?: readonly Unreadable[] }
   | ({ readonly type: 'upto' } & Watermark)
-  | { readonly type: 'down'; readonly forUs: number; readonly processUs?: number }
+  | { readonly type: 'down'; readonly forUs: number }
   | ({ readonly type: 'failed' } & ProgramFailureView)
   | { readonly type: 'result'; readonly id: string; readonly ok: boolean; readonly error?: string };
 

@@ -1,4 +1,4 @@
-/** Which of a node's processes the console speaks for, and what it prints. */
+/** Which starts of a node's container the console speaks for, and what it prints. */
 
 import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -23,7 +23,7 @@ const anchor = { now: () => 0 };
 const laterUs = trueNow() + 3_600e6;
 const sent = (to, kind, afterUs) => ({ kind: 'message.sent', to, message: { kind }, trueUs: laterUs + afterUs });
 let composeStarts = 0;
-let processes = 0;
+let containerStarts = 0;
 
 /** A node whose first process runs, and the steps that can happen to it. */
 function watchNode() {
@@ -37,12 +37,12 @@ function watchNode() {
     );
   let relay = startConsole();
   const node = { name: 'kmc', incarnation: undefined, seq: 0 };
-  let processUs = 0;
-  const newProcess = (afterS) => {
-    processUs = trueNow() + afterS * 1e6 + ++processes;
+  let containerUs = 0;
+  const startContainer = (afterS) => {
+    containerUs = trueNow() + afterS * 1e6 + ++containerStarts;
   };
   const hello = (incarnation = (node.incarnation ?? 0) + 1) => {
-    relay.handleFrame(node, { type: 'hello', incarnation, processUs });
+    relay.handleFrame(node, { type: 'hello', incarnation, containerUs });
     if (incarnation !== node.incarnation) Object.assign(node, { incarnation, seq: 0 });
   };
   const order = (verb, ok = true) => relay.watchCommands(async () => ({ ok }))(node, verb, []);
@@ -55,9 +55,9 @@ function watchNode() {
     'obeys restart': () => order('restart'),
     'obeys restart as it begins to wait': () => Promise.all([order('restart'), steps.waits()]),
     'obeys pause': () => order('pause'),
-    'has a new process at once': () => newProcess(0),
-    'has a new process later': () => newProcess(60),
-    waits: () => relay.handleFrame(node, { type: 'down', forUs: 1, processUs }),
+    'starts at once': () => startContainer(0),
+    'starts later': () => startContainer(60),
+    waits: () => relay.handleFrame(node, { type: 'down', forUs: 1 }),
     'the console restarts': () => {
       relay = startConsole();
     },
@@ -76,37 +76,40 @@ function watchNode() {
   return { lines, play, record };
 }
 
-const killAndStart = 'is killed, compose start runs, has a new process later, runs';
-const killButton = 'obeys kill, is killed, has a new process at once, waits';
+const killAndStart = 'is killed, compose start runs, starts later, runs';
+const killButton = 'obeys kill, is killed, waits';
 
 it.each([
   ['a lost connection', 'is killed, reconnects', false],
   ['kill and start', killAndStart, true],
   ['kill and start, and a lost connection', `${killAndStart}, is killed, reconnects`, true],
-  ['kill and restart', 'is killed, has a new process at once, runs', true],
-  ['restart', 'is stopped, has a new process at once, runs', false],
-  ['kill, start and restart', `${killAndStart}, is stopped, has a new process at once, runs`, false],
-  ['stop and start at once', 'is stopped, compose start runs, has a new process at once, runs', true],
-  ['stop and start without Compose', 'is stopped, has a new process later, runs', true],
+  ['kill and restart', 'is killed, starts at once, runs', true],
+  ['restart', 'is stopped, starts at once, runs', false],
+  ['kill, start and restart', `${killAndStart}, is stopped, starts at once, runs`, false],
+  ['stop and start at once', 'is stopped, compose start runs, starts at once, runs', true],
+  ['stop and start without Compose', 'is stopped, starts later, runs', true],
   ['the buttons Kill and Restart', `${killButton}, obeys restart, runs`, false],
-  ['the button Restart, with a long backoff', 'obeys restart, is killed, has a new process later, runs', false],
+  ['the button Restart', 'obeys restart, is killed, runs', false],
+  [
+    'a failed program, the button Restart and restart',
+    'is stopped, runs, compose start runs, is stopped, starts at once, runs',
+    false,
+  ],
+  ['a crash inside the container', 'is killed, runs', false],
+  ['kill, start and the button Restart', `${killAndStart}, obeys restart, is killed, runs`, true],
   ['kill, start and the buttons', `${killAndStart}, ${killButton}, obeys restart, runs`, true],
   ['the buttons, kill and start', `${killButton}, obeys restart, runs, ${killAndStart}`, true],
-  ['restart, kill and start', `is stopped, has a new process at once, runs, ${killAndStart}`, true],
-  [
-    'the button Restart, kill and start',
-    `obeys restart, is killed, has a new process later, runs, ${killAndStart}`,
-    true,
-  ],
+  ['restart, kill and start', `is stopped, starts at once, runs, ${killAndStart}`, true],
+  ['the button Restart, kill and start', `obeys restart, is killed, runs, ${killAndStart}`, true],
   ['a restart of the console', 'the console restarts, runs', false],
   ['kill and start, and a restart of the console', `${killAndStart}, the console restarts, runs`, true],
-  ['kill and start, and a new cluster', `${killAndStart}, the console restarts, has a new process later, runs`, false],
+  ['kill and start, and a new cluster', `${killAndStart}, the console restarts, starts later, runs`, false],
   ['kill and start, twice', `${killAndStart}, ${killAndStart}`, true],
-  ['the button Kill and restart', `${killButton}, is stopped, has a new process at once, runs`, false],
+  ['the button Kill and restart', `${killButton}, is stopped, starts at once, runs`, false],
   ['the button Kill, kill and start', `${killButton}, ${killAndStart}`, true],
   [
     'the buttons in quick succession, kill and start',
-    `obeys kill, is killed, has a new process at once, obeys restart as it begins to wait, runs, ${killAndStart}`,
+    `obeys kill, is killed, obeys restart as it begins to wait, runs, ${killAndStart}`,
     true,
   ],
   ['a refused button, kill and start', `refuses kill, ${killAndStart}`, true],
