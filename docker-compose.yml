@@ -268,7 +268,7 @@ services:
 
   grafana:
     <<: *hardened
-    image: grafana/grafana:13.3.1-ubuntu
+    image: grafana/grafana:13.4.1-ubuntu
     user: "472:0"
     # Podman rejects the tmpfs options uid and gid, so the mode makes the folder writable.
     tmpfs: ["/var/lib/grafana:size=64m,mode=1777", "/var/log/grafana:size=16m,mode=1777", "/tmp:size=16m,mode=1777,noexec,nosuid,nodev"]

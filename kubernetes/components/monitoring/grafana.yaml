@@ -30,7 +30,7 @@ spec:
           volumeMounts: [{name: configuration, mountPath: /etc/lockstep}]
       containers:
         - name: grafana
-          image: grafana/grafana:13.3.1-ubuntu
+          image: grafana/grafana:13.4.1-ubuntu
           env:
             - {name: GF_LOG_LEVEL, value: warn}
             - {name: GF_PATHS_PROVISIONING, value: /etc/lockstep/provisioning}
