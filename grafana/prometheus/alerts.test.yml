@@ -19,12 +19,12 @@ tests:
         alertname: LockstepClockOffsetHigh
         exp_alerts:
           - exp_labels: {node: kmc, severity: warning}
-            exp_annotations: {summary: 'The offset of kmc from the leader is +0.069 s, and it is not shrinking.'}
+            exp_annotations: {summary: 'The offset of kmc from the leader is +0.069 s, and it is not being corrected.'}
       - eval_time: 50s
         alertname: LockstepClockOffsetHigh
         exp_alerts:
           - exp_labels: {node: sols, severity: warning}
-            exp_annotations: {summary: 'The offset of sols from the leader is +0.070 s, and it is not shrinking.'}
+            exp_annotations: {summary: 'The offset of sols from the leader is +0.070 s, and it is not being corrected.'}
       - {eval_time: 70s, alertname: LockstepClockOffsetHigh, exp_alerts: []}
 
   - name: LockstepClockOffsetHigh with large drifts
@@ -42,8 +42,33 @@ tests:
         alertname: LockstepClockOffsetHigh
         exp_alerts:
           - exp_labels: {node: mit, severity: warning}
-            exp_annotations: {summary: 'The offset of mit from the leader is -1.100 s, and it is not shrinking.'}
+            exp_annotations: {summary: 'The offset of mit from the leader is -1.100 s, and it is not being corrected.'}
       - {eval_time: 110s, alertname: LockstepClockOffsetHigh, exp_alerts: []}
+
+  - name: LockstepClockOffsetHigh while the synchronisation is stopped
+    interval: 1s
+    input_series:
+      - {series: lockstep_clock_in_sync_limit_seconds, values: '0.2x50'}
+      # This clock drifts away, until a round gives it an estimate again and slews it back.
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="kmc"}', values: 'NaN+0x29 1.2-0.05x20'}
+      - {series: 'lockstep_clock_true_offset_from_leader_seconds{node="kmc"}', values: '0.9+0.01x29 1.2-0.05x20'}
+      # This one has jumped, and happens to drift towards the leader.
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="mit"}', values: 'NaN+0x29 0x20'}
+      - {series: 'lockstep_clock_true_offset_from_leader_seconds{node="mit"}', values: '0x10 -3+0.004x18 0x20'}
+      # This node has just started, and waits for its first round.
+      - {series: 'process_start_time_seconds{node="sols"}', values: '0x50'}
+      - {series: 'lockstep_clock_offset_from_leader_seconds{node="sols"}', values: 'NaN+0x29 0x20'}
+      - {series: 'lockstep_clock_true_offset_from_leader_seconds{node="sols"}', values: '2x29 0x20'}
+    alert_rule_test:
+      - {eval_time: 10s, alertname: LockstepClockOffsetHigh, exp_alerts: []}
+      - eval_time: 25s
+        alertname: LockstepClockOffsetHigh
+        exp_alerts:
+          - exp_labels: {node: kmc, severity: warning}
+            exp_annotations: {summary: 'The offset of kmc from the leader is +1.150 s, and it is not being corrected.'}
+          - exp_labels: {node: mit, severity: warning}
+            exp_annotations: {summary: 'The offset of mit from the leader is -2.944 s, and it is not being corrected.'}
+      - {eval_time: 31s, alertname: LockstepClockOffsetHigh, exp_alerts: []}
 
   - name: LockstepClockBoundBroken
     interval: 1s

@@ -9,14 +9,20 @@ groups:
     rules:
       # The offset is above five times the limit of clocks in sync, and not shrinking. A change below 1 ms per second is jitter; a slew
       # changes it by 50 ms per second.
+      # A node that nothing corrects, as while the synchronisation is stopped, has the estimate NaN. Its true offset counts instead,
+      # unless it has just started.
       - alert: LockstepClockOffsetHigh
         expr: >-
           (lockstep_clock_offset_from_leader_seconds > 0 and deriv(lockstep_clock_offset_from_leader_seconds[10s]) >= -0.001
           or lockstep_clock_offset_from_leader_seconds < 0 and deriv(lockstep_clock_offset_from_leader_seconds[10s]) <= 0.001)
           and abs(lockstep_clock_offset_from_leader_seconds) > 5 * scalar(cluster:lockstep_clock_in_sync_limit_seconds:last)
+          or (lockstep_clock_true_offset_from_leader_seconds
+            and abs(lockstep_clock_true_offset_from_leader_seconds) > 5 * scalar(cluster:lockstep_clock_in_sync_limit_seconds:last)
+            unless abs(lockstep_clock_offset_from_leader_seconds) >= 0
+            unless on (node) (time() - process_start_time_seconds < 30 + scalar(max(lockstep_clock_period_seconds) or vector(0))))
         for: 5s
         labels: {severity: warning}
-        annotations: {summary: 'The offset of {{ $labels.node }} from the leader is {{ $value | printf "%+.3f" }} s, and it is not shrinking.'}
+        annotations: {summary: 'The offset of {{ $labels.node }} from the leader is {{ $value | printf "%+.3f" }} s, and it is not being corrected.'}
 
       - alert: LockstepClockBoundBroken
         # On several hosts, true time is only as accurate as the hosts' clocks, so their error is added to the bound.
