@@ -155,19 +155,19 @@ export const clocks = dashboard({
     id: 35,
     title: 'Do the clocks agree?',
     tiles: [
-      { panel: offsetGraph, x: 0, w: 18, h: 8 },
-      { panel: clockTimeline, x: 0, w: 18, h: 5 },
-      { panel: runningAlgorithm, x: 18, w: 6, h: 3 },
-      { panel: spread, x: 18, w: 6, h: 2 },
-      { panel: presentOffsets, x: 18, w: 6, h: 5 },
-      { panel: scrambleCommand, x: 18, w: 6, h: 3 },
+      { panel: offsetGraph, x: 0, w: 17, h: 8 },
+      { panel: clockTimeline, x: 0, w: 17, h: 5 },
+      { panel: runningAlgorithm, x: 17, w: 7, h: 3 },
+      { panel: spread, x: 17, w: 7, h: 2 },
+      { panel: presentOffsets, x: 17, w: 7, h: 5 },
+      { panel: scrambleCommand, x: 17, w: 7, h: 3 },
     ],
   },
   details: [
     {
       id: 42,
       title: 'Leaders, the last event and bugs',
-      tiles: sideBySide(4, leader(1), down(39), lastEvent(38), bugs),
+      tiles: sideBySide(6, leader(1), down(39), lastEvent(38), bugs),
     },
     {
       id: 26,

@@ -128,6 +128,8 @@ export interface StatSpec extends PanelSpec {
   readonly shows?: 'value' | 'name' | 'value_and_name';
   /** Puts the value below the name. */
   readonly isStacked?: boolean;
+  /** Puts each series on a line of its own. Side by side, many names are too small to read. */
+  readonly isList?: boolean;
   /** The text for the value `absent`. */
   readonly whenAbsent?: string;
   /** The text for each value, counted from 0. */
@@ -152,6 +154,7 @@ export function stat({
   decimals,
   shows = 'value',
   isStacked = false,
+  isList = false,
   whenAbsent,
   texts = [],
   overrides = [],
@@ -177,6 +180,7 @@ export function stat({
     defaults,
     {
       ...statOptions,
+      orientation: isList ? 'horizontal' : 'vertical',
       textMode: shows,
       wideLayout: !isStacked,
       ...(shows === 'value_and_name' ? { text: { titleSize: 14, valueSize: 24 } } : {}),

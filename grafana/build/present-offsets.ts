@@ -19,9 +19,9 @@ const ofDevices = `(${follows} * on (leader) group_left () ${ofLeaders} + on (no
 
 export const presentOffsets = numberGrid({
   id: 41,
-  title: 'Offsets now, in ms',
+  title: 'Offset from leader (ms)',
   description:
-    "Each node's clock minus the leader's clock, as it really is. If no node leads, or several do, the mean of all clocks takes the leader's place. The members come first, and then the devices. A node that does not run has a dash, and so has a device without a leader.",
+    "Each node's clock minus the leader's clock, as it really is now. If no node leads, or several do, the mean of all clocks takes the leader's place. The members come first, and then the devices. A node that does not run has a dash, and so has a device without a leader.",
   queries: [
     `1000 * ${ofMembers} and ${targetsOf('member')} or ${targetsOf('member')} * NaN`,
     `1000 * ${ofDevices} and ${targetsOf('device')} or ${targetsOf('device')} * NaN`,

@@ -55,6 +55,7 @@ export const down = (id: number): Panel =>
       [1, 'red'],
     ],
     shows: 'name',
+    isList: true,
   });
 
 const age = 'lockstep_console_last_event_age_seconds';

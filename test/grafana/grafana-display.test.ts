@@ -37,6 +37,12 @@ describe('panel options', () => {
     expect(cut.map(({ title }) => title)).toEqual([]);
   });
 
+  test('"Not running" has a line of at least 20 pixels for each of the eight nodes', () => {
+    const lists = panels.filter(({ title }) => title === 'Not running');
+    expect(lists.map(({ options }) => options.orientation)).toEqual(['horizontal', 'horizontal']);
+    for (const { gridPos } of lists) expect((38 * gridPos.h - 48) / 8).toBeGreaterThanOrEqual(20);
+  });
+
   test.each(ofType('state-timeline'))(
     'timeline "%s" names its states, and a legend has a different colour for each',
     (_, { fieldConfig, options }) => {

@@ -505,7 +505,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
       'up{job="lockstep",node="kmc",role="member"}': '1x10',
       'up{job="lockstep",node="mobile",role="device"}': '1x10',
     };
-    const members = queryOf('Offsets now, in ms');
+    const members = queryOf('Offset from leader (ms)');
     const kmc = { '{node="kmc"}': 250 };
     expect(checkResults(members, scrapes, { '3s': kmc, '5s': kmc })).toBe('ok');
     expect(checkResults(`(${members}) > -Inf`, scrapes, { '7s': {} })).toBe('ok');
@@ -522,7 +522,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
       'lockstep_election_is_leader{node="master"}': '1x10',
       'up{job="lockstep",node="master",role="member"}': '1x10',
     };
-    const members = queryOf('Offsets now, in ms');
+    const members = queryOf('Offset from leader (ms)');
     expect(checkResults(members, scrapes, { '3s': { '{node="kmc"}': -250, '{node="master"}': 0 } })).toBe('ok');
     // Both keep their place, with a dash.
     expect(checkResults(`count(${members})`, scrapes, { '8s': { '{}': 2 } })).toBe('ok');
@@ -545,7 +545,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
         [`lockstep_clock_true_offset_from_leader_seconds{node="${device}"}`]: '-0.125x5',
         [`up{job="lockstep",node="${device}",role="device"}`]: '1x5',
       });
-    const devices = queryOf('Offsets now, in ms', 1);
+    const devices = queryOf('Offset from leader (ms)', 1);
     expect(checkResults(devices, scrapes, { '3s': { '{node="mobile"}': 125, '{node="laptop"}': -625 } })).toBe('ok');
   });
 

@@ -129,7 +129,7 @@ const minuteCount = (name: string, total: (state: StateView) => number | undefin
 /** What a panel must show, by its title. */
 const expectations: Readonly<Record<string, Expectation>> = {
   'Offset from the leader (above zero: ahead of the leader)': offsetFigure(({ clock }) => clock.trueOffsetFromLeaderUs),
-  'Offsets now, in ms': {
+  'Offset from leader (ms)': {
     figures: (state) => byNode(clockNodes(state), ({ id }) => scaled(presentOffsetsOf(state).offsetsUs.get(id), 1e-3)),
     tolerance: 1,
   },
