@@ -12,7 +12,6 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { ProcessCommandName } from '../../shared/monitor/commands/process-commands.ts';
 import { processErrorsOf, type Result } from '../../shared/monitor/commands/results.ts';
@@ -61,7 +60,8 @@ export interface UnexpectedExit extends ExitStatus {
 }
 
 const graceMs = 3_000;
-const readyWithinMs = 60_000;
+/** A restart then stops waiting, so that its sender gets an answer, and the next command for that process can run. */
+const restartAnswerMs = 60_000;
 const rotateEveryMs = 10_000;
 const consoleName = 'console';
 /**
@@ -269,13 +269,16 @@ export class Launcher {
     this.#ensureFiles();
     program.child = program.start();
     program.isExitExpected = false;
-    try {
-      await waitUntilListening(program);
-    } catch (error) {
-      return refusal(reasonOf(error));
-    }
-    this.#publishRunFile();
-    return { ok: true };
+    const { promise: result, resolve } = Promise.withResolvers<Result>();
+    const timer = setTimeout(resolve, restartAnswerMs, refusal(`${program.name} is still starting`));
+    void waitUntilListening(program).then(
+      () => {
+        this.#publishRunFile();
+        resolve({ ok: true });
+      },
+      (error) => resolve(refusal(reasonOf(error))),
+    );
+    return result.finally(() => clearTimeout(timer));
   }
 
   #startProgram(
@@ -370,11 +373,12 @@ interface ManagedProcess {
 
 const refusal = (error: string): Result => ({ ok: false, error });
 
-/** Waits until the process listens. If it exits instead, throws a `Failure` with its last log lines. */
+/**
+ * Waits until the process listens, however long a busy machine needs. If it exits instead, throws a `Failure` with its
+ * last log lines.
+ */
 async function waitUntilListening({ name, child }: ManagedProcess): Promise<void> {
-  const isReady = await Promise.race([child.ready, sleep(readyWithinMs, undefined, { ref: false })]);
-  if (isReady === undefined) throw cannotStart(`${name} did not start listening within ${readyWithinMs / 1_000} s`);
-  if (isReady) return;
+  if (await child.ready) return;
   const { code } = await child.exited;
   const why = (await child.explainExit(3)).join(' | ');
   const message = `${name} could not start: ${why === '' ? `it exited with code ${code}` : why}`;

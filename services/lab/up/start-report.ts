@@ -6,7 +6,7 @@ import { formatLeaderLine, formatSuggestion, formatUrlLines, webUiUrl } from '..
 import { portOf } from '../../launcher/environment.ts';
 import type { Launcher } from '../../launcher/launcher.ts';
 import { loopback } from '../../launcher/ports.ts';
-import { fetchState } from '../client/console-client.ts';
+import { ConsoleTimeout, fetchState } from '../client/console-client.ts';
 
 export async function formatStartReport(
   launcher: Launcher,
@@ -41,16 +41,20 @@ function ntpLines({ nodes, ports }: Launcher, leader: string | null): readonly s
       ];
 }
 
-/** Returns the state as soon as the members' clocks can be compared, or after one second. */
+/**
+ * Returns the state as soon as the members' clocks can be compared, or after one second. It waits for a console that is
+ * too busy to answer, and throws only if the console has ended.
+ */
 async function fetchFirstState({ consoleUrl, workspace }: Launcher): Promise<StateView> {
   const deadline = performance.now() + 1_000;
   for (;;) {
-    const state = await fetchState({ consoleUrl, token: workspace.token });
-    if (
-      performance.now() > deadline ||
-      state.nodes.every(({ up, role, leader }) => up && (role === 'ledger' || leader !== null))
-    )
-      return state;
+    try {
+      const state = await fetchState({ consoleUrl, token: workspace.token });
+      const isComparable = state.nodes.every(({ up, role, leader }) => up && (role === 'ledger' || leader !== null));
+      if (isComparable || performance.now() > deadline) return state;
+    } catch (error) {
+      if (!(error instanceof ConsoleTimeout)) throw error;
+    }
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
 }

@@ -10,6 +10,7 @@ import * as controlServer from '../../../services/launcher/control-server.ts';
 import { keyFileIn, stateDirIn } from '../../../services/launcher/environment.ts';
 import { Launcher } from '../../../services/launcher/launcher.ts';
 import { runFileIn } from '../../../services/launcher/run-file.ts';
+import { finishWithinMs } from '../../../shared/runtime/faults/types.ts';
 
 let home;
 let launcher;
@@ -103,6 +104,26 @@ it.skipIf(!hasSignals)('reports the crash of a paused process', async () => {
 it('applies a command that arrives during a restart to the new process', async () => {
   await Promise.all([expectDone('restart', 'kmc'), expectDone('kill', 'kmc')]);
   expect(started.filter(({ name }) => name === 'kmc').map((child) => child.isAlive())).toEqual([false, false]);
+});
+
+it('waits for a process that needs an hour to listen', async () => {
+  const listening = Promise.withResolvers();
+  latest('console').ready = listening.promise;
+  const ready = launcher.ready();
+  await vi.advanceTimersByTimeAsync(3_600_000);
+  listening.resolve(true);
+  await expect(ready).resolves.toBeUndefined();
+});
+
+it('answers a restart that takes too long, and can then kill the process', async () => {
+  const ready = new Promise(() => undefined);
+  children.startChild.mockImplementation((...args) => Object.assign(startFakeChild(...args), { ready }));
+  const old = latest('kmc');
+  const restart = launcher.control('restart', 'kmc');
+  while (latest('kmc') === old) await settle();
+  await vi.advanceTimersByTimeAsync(finishWithinMs - 1);
+  expect(await restart).toEqual(refusalWith('kmc is still starting'));
+  await expectDone('kill', 'kmc');
 });
 
 it.each(['kill', 'stop'])('refuses to %s a dead process, but can wipe its state', async (command) => {
