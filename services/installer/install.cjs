@@ -3,6 +3,7 @@
  * download.
  *
  * - `--build-only`, as in `npm start` and the Dockerfile, does not add the tools for development.
+ * - `--for-command` installs the same for a `lockstep` command, which can run without the build tools.
  * - `--prepare` ends a user's own `npm ci`. It adds only the native packages that npm has left out.
  *   It removes nothing that is installed, because `npm pack` runs it too.
  *
@@ -30,7 +31,8 @@ const { addNativePackage, installPackages } = require('./packages.cjs');
 const { selectBuildPackages } = require('./select-packages.cjs');
 
 const isPrepare = process.argv.includes('--prepare');
-const isBuildOnly = process.argv.includes('--build-only');
+const isForCommand = process.argv.includes('--for-command');
+const isBuildOnly = isForCommand || process.argv.includes('--build-only');
 const script = process.env.npm_lifecycle_event;
 const root = path.join(__dirname, '..', '..');
 const claims = path.join(root, 'node_modules', '.staging-lockstep');
@@ -70,7 +72,7 @@ function install(projects, system, staging) {
 }
 
 /** A cluster runs without the build tools, and says itself why it has no web UI. */
-const needsBuildTools = script !== 'start' && !isPrepare;
+const needsBuildTools = script !== 'start' && !isPrepare && !isForCommand;
 
 function checkNativePackages({ build, used }, system) {
   const unsupported = findUnsupportedTools(used.lockfile, system);
@@ -90,7 +92,7 @@ const describeError = ({ code, message }) =>
   code === undefined ? message : `The installation failed: ${message}. See also docs/troubleshooting.md.`;
 
 function main() {
-  checkFolder();
+  if (!isForCommand) checkFolder();
   removeAbandonedClaims(claims);
   const system = describeSystem();
   const all = readProject(root);

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /**
- * The entry point of `lockstep`. It checks Node and the installation before it loads anything that depends on them.
+ * The entry point of `lockstep`. It checks Node, and installs the packages of a fresh clone, before it loads the program.
  * This file must therefore run on very old versions of Node: no import, no const, no arrow functions.
  */
 'use strict';
@@ -49,23 +49,23 @@ function runProgram() {
   require(main);
 }
 
-/** The container sees none of the user's files or programs, and can neither start a cluster nor reach Docker. */
-function suggestDocker(words) {
-  var needsHost = /^(new|check|grade|sockets|up|agent|compose)$/i.test(words[0]) || words.slice(1).some(isOnHost);
-  return needsHost ? '' : '. With Docker alone: docker compose run --rm lockstep ' + (words.join(' ') || 'help');
+/** A quick look, because every command waits for it. npm's list of packages arrives last, when an installation has finished. */
+function hasPackages() {
+  var modules = path.join(root, 'node_modules');
+  return fs.existsSync(path.join(modules, 'commander')) && fs.existsSync(path.join(modules, '.package-lock.json'));
 }
 
-function isOnHost(word) {
-  return /^--(program(=.*)?)?$/.test(word) || fs.existsSync(word);
+/** Standard input and output belong to the command. Tab must answer at once, so it installs nothing. */
+function installPackages(words) {
+  var isTab = words[0] === 'completion' && /^--line(=|$)/.test(words[2]);
+  if (isTab) process.exit(cannotStart);
+  var args = [path.join(root, 'services', 'installer', 'install.cjs'), '--for-command'];
+  var result = require('child_process').spawnSync(process.execPath, args, { stdio: ['ignore', 2, 2] });
+  if (result.status !== 0) process.exit(cannotStart);
 }
 
 if (nodeProblem) exitWithError(nodeProblem);
-else if (!fs.existsSync(main))
+if (!fs.existsSync(main))
   exitWithError('Lockstep was installed from git without being built: install it again without --ignore-scripts');
-else if (!isPacked && !fs.existsSync(path.join(root, 'node_modules', 'commander')))
-  exitWithError(
-    'The dependencies of Lockstep are not installed: run npm start once in ' +
-      root +
-      suggestDocker(process.argv.slice(2))
-  );
-else runProgram();
+if (!isPacked && !hasPackages()) installPackages(process.argv.slice(2));
+runProgram();

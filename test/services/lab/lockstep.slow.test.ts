@@ -9,6 +9,8 @@ import { hasSignals } from '../../../services/common/platform.ts';
 
 const sources = fileURLToPath(new URL('../../../services', import.meta.url));
 
+const packages = ['commander/x', '.package-lock.json'];
+
 let checkout: string;
 beforeEach(() => {
   checkout = mkdtempSync(join(tmpdir(), 'lockstep-entry-'));
@@ -36,32 +38,16 @@ function start(...on: Parameters<typeof commandOn>): { readonly status: number |
 
 it.each(['8.17.0', '24.24.0', '25.9.0'])('on Node %s, says in one line which Node it needs', (node) => {
   const output = `Lockstep needs Node 26 or newer, not ${node}. Install Node from nodejs.org, or use Docker.\n`;
-  expect(start(node, 'commander/x')).toEqual({ status: 78, output });
+  expect(start(node, ...packages)).toEqual({ status: 78, output });
 });
 
 it("names an older Node in node_modules, which hides the user's", () => {
-  const args = commandOn('24.24.0', 'commander/x');
+  const args = commandOn('24.24.0', ...packages);
   const hidden = join(checkout, 'node_modules/.bin/node');
   appendFileSync(args[1], `process.execPath = ${JSON.stringify(hidden)};`);
   const { stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect(stderr).toContain(`This Node is ${hidden}. Delete that node_modules folder`);
 });
-
-it('reports missing packages', () => {
-  const { status, output } = start('26.0.0');
-  expect(status).toBe(78);
-  expect(output).toMatch(/^The dependencies .* are not installed: run npm start once in .*\n$/);
-  expect(output).toContain('With Docker alone: docker compose run --rm lockstep help');
-});
-
-it.each(['check ./lowest', 'new bully', 'grade ring class', 'run package.json', 'exercise bully -- python3 bully.py'])(
-  'does not suggest a container, which has none of the files, for %s',
-  (line) => {
-    const { stderr } = spawnSync(process.execPath, [...commandOn('26.0.0'), ...line.split(' ')], { encoding: 'utf8' });
-    expect(stderr).toContain('run npm start once');
-    expect(stderr).not.toContain('docker compose');
-  },
-);
 
 it('reports a package that was installed without being built', () => {
   rmSync(join(checkout, 'services/lab/main.ts'));
@@ -81,7 +67,7 @@ it.runIf(hasSignals)('exits with the shell in which npm ran it', async () => {
   ];
   writeFileSync(join(checkout, 'services/lab/main.ts'), main.join('\n'));
   const env = { ...process.env, npm_lifecycle_event: 'start' };
-  const shell = spawn('/bin/sh', ['-c', '"$@" & wait', 'sh', process.execPath, ...commandOn('26.0.0', 'commander/x')], {
+  const shell = spawn('/bin/sh', ['-c', '"$@" & wait', 'sh', process.execPath, ...commandOn('26.0.0', ...packages)], {
     env,
     stdio: 'ignore',
   });
@@ -93,11 +79,11 @@ it.runIf(hasSignals)('exits with the shell in which npm ran it', async () => {
 });
 
 it('runs if everything is installed', () =>
-  expect(start('26.0.0', 'commander/x')).toEqual({ status: 0, output: 'runs' }));
+  expect(start('26.0.0', ...packages)).toEqual({ status: 0, output: 'runs' }));
 
 it('refuses a Node that cannot run TypeScript, which the packed package does not need', () => {
   const run = () =>
-    spawnSync(process.execPath, ['--no-strip-types', ...commandOn('26.0.0', 'commander/x')], {
+    spawnSync(process.execPath, ['--no-strip-types', ...commandOn('26.0.0', ...packages)], {
       encoding: 'utf8',
     });
   writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.stdout.write("runs" as string);');
