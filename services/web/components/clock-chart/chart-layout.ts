@@ -191,22 +191,17 @@ export function layOutChart(
     return { id: change.id, x, y, tooltip: describeChangeInFull(change, nameOf), label };
   });
 
-  /** `sign` is 1 for the upper edge, and -1 for the lower. Of peaks that are close together, the farthest gets the label. */
+  /** `sign` is 1 for the upper edge, and -1 for the lower. Of points that are close together, the farthest gets the label. */
   function labelBeyond(sign: number, edgeUs: number, y: number): readonly Label[] {
-    const farthestOf = <T extends CurvePoint>(points: readonly T[]): T =>
-      points.reduce((farthest, point) => (sign * point.us > sign * farthest.us ? point : farthest));
-    const peaks = clocks
-      .flatMap(({ name, pieces }) => pieces.map((piece) => ({ name, ...farthestOf(piece) })))
-      .filter(({ us }) => sign * (us - edgeUs) > 0)
-      .sort((a, b) => a.atUs - b.atUs);
-    const groups: (typeof peaks)[] = [];
-    for (const peak of peaks) {
-      const before = groups.at(-1)?.at(-1);
-      if (before === undefined || xOf(peak.atUs) - xOf(before.atUs) > beyondWidth) groups.push([]);
-      groups.at(-1)?.push(peak);
-    }
-    return groups.map((group) => {
-      const { name, atUs, us } = farthestOf(group);
+    const farthestFirst = clocks
+      .flatMap(({ name, pieces }) =>
+        pieces.flat().flatMap((one) => (sign * (one.us - edgeUs) > 0 ? { name, ...one } : [])),
+      )
+      .sort((a, b) => sign * (b.us - a.us));
+    const peaks: typeof farthestFirst = [];
+    for (const point of farthestFirst)
+      if (peaks.every(({ atUs }) => Math.abs(xOf(atUs) - xOf(point.atUs)) > beyondWidth)) peaks.push(point);
+    return peaks.map(({ name, atUs, us }) => {
       const text = `${sign > 0 ? '↑' : '↓'} ${name} ${formatOffset(us)}`;
       return { text, x: Math.max(left, Math.min(xOf(atUs) + 4, right - widthOf([text]))), y };
     });

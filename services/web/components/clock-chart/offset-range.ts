@@ -7,6 +7,8 @@ import type { CurvePoint, LastMinute } from '../../data/analysis/last-minute.ts'
 const recentUs = 15_000_000;
 /** Older points stop counting in blocks of this length, so that the axis shrinks at most once in that time. */
 const blockUs = 5_000_000;
+/** The axis keeps the whole minute if that needs at most this many times 2ρT, as for a short partition. */
+const maxWholeDrifts = 3;
 /** The clocks' first offsets stay on the axis for this long after the first correction. */
 const startShownUs = 10_000_000;
 /** Clocks that agree are drawn close together, so the axis covers at least this range. */
@@ -30,30 +32,36 @@ function rangeOf(points: readonly CurvePoint[]): Range {
   return { lowUs, highUs: points.reduce((high, { us }) => Math.max(high, us), lowUs) };
 }
 
+const holds = (outer: Range, inner: Range): boolean => outer.lowUs <= inner.lowUs && outer.highUs >= inner.highUs;
+
 /** A node starts with a clock that can be seconds away. Once it is corrected, that offset must not flatten the teeth. */
-function recentPointsOf({ toUs, curves }: LastMinute, { periodUs, driftUs }: ClockLimits): readonly CurvePoint[] {
+function neededRangeOf({ toUs, curves }: LastMinute, { periodUs, driftUs }: ClockLimits, shown?: Range): Range {
   const sinceUs = blockUs * Math.floor((toUs - Math.max(recentUs, periodUs)) / blockUs);
   const all = curves.flatMap(({ pieces }) => pieces.flat());
   const hasTeeth =
     driftUs >= minRangeUs && all.some((point) => !point.isUncorrected && point.atUs < toUs - startShownUs);
+  // If no clock runs any more, the last offsets count as the present ones.
   const lastUs = all.reduce((last, { atUs }) => Math.max(last, atUs), 0);
-  // If no clock runs any more, the axis keeps their last offsets.
-  return all.filter(({ atUs, isUncorrected }) => atUs === lastUs || (atUs >= sinceUs && !(hasTeeth && isUncorrected)));
+  const counted = all.filter(({ atUs, isUncorrected }) => atUs === lastUs || !(hasTeeth && isUncorrected));
+  const isRecent = ({ atUs }: CurvePoint): boolean => atUs >= Math.min(sinceUs, lastUs);
+  const whole = rangeOf(counted);
+  // The axis does not grow again for lines that have left it.
+  const showsOlder = shown === undefined || holds(shown, rangeOf(counted.filter((point) => !isRecent(point))));
+  return showsOlder && lengthOf(whole) <= maxWholeDrifts * driftUs ? whole : rangeOf(counted.filter(isRecent));
 }
 
 /**
- * The range for the recent offsets, which is `shown` as long as that fits them. It has room for 2ρT, so that teeth
- * which flatten are not enlarged again.
+ * The range of the axis, which is `shown` as long as that fits. It has room for 2ρT, so that teeth which flatten are not
+ * enlarged again.
  */
 export function offsetRangeOf(minute: LastMinute, limits: ClockLimits, shown?: Range): Range {
-  const recent = rangeOf(recentPointsOf(minute, limits));
-  const neededUs = Math.max(minRangeUs, limits.driftUs, lengthOf(recent));
-  const holds = (range: Range): boolean => range.lowUs <= recent.lowUs && range.highUs >= recent.highUs;
+  const needed = neededRangeOf(minute, limits, shown);
+  const neededUs = Math.max(minRangeUs, limits.driftUs, lengthOf(needed));
   const hasSize = (range: Range): boolean => lengthOf(range) >= neededUs && lengthOf(range) * minFill <= neededUs;
-  if (shown !== undefined && holds(shown) && hasSize(shown)) return shown;
+  if (shown !== undefined && holds(shown, needed) && hasSize(shown)) return shown;
   // Lines that have risen or fallen together will probably go on, so that end gets most of the free room.
-  const movedUs = shown === undefined || holds(shown) ? 0 : middleOf(recent) - middleOf(shown);
+  const movedUs = shown === undefined || holds(shown, needed) ? 0 : middleOf(needed) - middleOf(shown);
   const leadUs = Math.max(-maxLead * neededUs, Math.min(maxLead * neededUs, movedUs));
   const halfUs = neededUs * (0.5 + margin);
-  return { lowUs: middleOf(recent) + leadUs - halfUs, highUs: middleOf(recent) + leadUs + halfUs };
+  return { lowUs: middleOf(needed) + leadUs - halfUs, highUs: middleOf(needed) + leadUs + halfUs };
 }

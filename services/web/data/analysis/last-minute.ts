@@ -9,6 +9,8 @@ import type { Store } from '../state/store.ts';
 export const minuteUs = 60_000_000;
 /** A run that has just begun is drawn on this span, which then grows to a minute. */
 const minSpanUs = 10_000_000;
+/** A sample has the newest count of a node's corrections, which can be this far ahead of the sample's offset. */
+const maxCountLeadUs = 1_000_000;
 /** The spread is measured over a little more than a period, but over at least this time. */
 const minMeasuredUs = 10_000_000;
 
@@ -38,6 +40,7 @@ export interface LastMinute {
 function piecesOf(samples: readonly CurveSample[], column: number): Curve['pieces'] {
   const pieces: CurvePoint[][] = [];
   let joinsUntilUs = Number.NEGATIVE_INFINITY;
+  let uncorrectedUs = Number.NEGATIVE_INFINITY;
   for (const { atUs, points } of samples) {
     const point = points[column];
     if (point?.errorUs == null) {
@@ -45,7 +48,8 @@ function piecesOf(samples: readonly CurveSample[], column: number): Curve['piece
       continue;
     }
     if (atUs > joinsUntilUs) pieces.push([]);
-    pieces.at(-1)?.push({ atUs, us: point.errorUs, isUncorrected: point.earlyCorrections === 0 });
+    if (point.earlyCorrections === 0) uncorrectedUs = atUs;
+    pieces.at(-1)?.push({ atUs, us: point.errorUs, isUncorrected: atUs <= uncorrectedUs + maxCountLeadUs });
     joinsUntilUs = atUs + maxIntervalUs;
   }
   return pieces;

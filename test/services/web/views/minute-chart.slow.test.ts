@@ -111,8 +111,8 @@ describe('the lines', () => {
   it('keep their teeth when a node comes back seconds away, and break while it is down', () => {
     const at = run(200, ['170s kill sols', '180s restart sols']);
     for (const { minute, rangeMs } of play(at, 179, 200)) {
-      const isBack = minute.curves[2].pieces.at(-1).at(-1).isUncorrected;
-      expect(rangeMs > 400, `at ${minute.toUs}`).toBe(isBack);
+      const isAway = minute.curves[2].pieces.at(-1).at(-1).us < -1e6;
+      expect(rangeMs > 400, `at ${minute.toUs}`).toBe(isAway);
     }
     const { lines, beyond } = at(200).layout;
     expect(lines[2].pieces).toHaveLength(2);
@@ -170,6 +170,29 @@ describe('the axis', () => {
     const later = charts.filter(({ minute }) => minute.toUs >= metUs + 25e6);
     expect(later.length).toBeGreaterThan(20);
     for (const { spreadMs, rangeMs } of later) expect(spreadMs / rangeMs).toBeGreaterThan(1 / 3);
+  });
+
+  it('keeps a short partition in view after its end, also on a page that opens then', () => {
+    const at = run(90, ['40s partition mit,sols/kmc,master,mobile', '48s heal']);
+    expect(play(at, 30, 90).at(-1).layout.beyond).toEqual([]);
+    expect(at(90).layout.beyond).toEqual([]);
+  });
+
+  it('leaves out a first offset whose sample already counts the correction', () => {
+    const { store, state } = run(18)(18);
+    const early = (fromUs, toUs) =>
+      store.curves.between(fromUs, toUs).map(({ atUs, points }, i, all) => ({
+        atUs,
+        points: points.map((point, k) => ({
+          ...point,
+          earlyCorrections: (all[i + 1] ?? all[i]).points[k].earlyCorrections,
+        })),
+      }));
+    const { lowUs, highUs } = offsetRangeOf(
+      lastMinuteOf({ ...store, curves: { between: early } }, 18e6),
+      state.clockLimits,
+    );
+    expect(highUs - lowUs).toBeLessThan(250e3);
   });
 
   it('stays on the last offsets when every node is down', () => {
