@@ -113,6 +113,26 @@ async function clocks(lab: Lab): Promise<void> {
   await screenshot('clocks', [...phones, ...screens]);
 }
 
+/** One minute of the Overview's chart with the events that chapter 2 lists. */
+async function fiveEvents(lab: Lab): Promise<void> {
+  const mark = (text: string) => page.locator('.minute-chart .change', { hasText: text });
+  await waitForStartAge(20);
+  const steps = [
+    [8, 'kill', 'master'],
+    [7, 'restart', 'master'],
+    [12, 'partition', 'mit,sols/kmc,tapmi,master,mobile,laptop,ledger'],
+    [9, 'heal'],
+    [0, 'switch', 'clock=cristian'],
+  ] as const;
+  for (const [waitS, verb, ...args] of steps) {
+    await lab.command(verb, ...args);
+    await page.waitForTimeout(1_000 * waitS);
+  }
+  await mark('The cluster started').waitFor({ state: 'detached' });
+  await page.waitForTimeout(10_000);
+  await page.locator('.picture-clocks').screenshot({ path: join(folder ?? 'docs/pictures', 'five-events.png') });
+}
+
 async function firstButtons(lab: Lab): Promise<void> {
   await heading(/^The members agree/);
   await waitForEntries(lab, 25);
@@ -239,7 +259,7 @@ async function inCluster(...parts: readonly ((lab: Lab) => Promise<void>)[]): Pr
   }
 }
 
-/** The rounds draw their teeth, the leader is killed, and another is elected and goes on with the rounds. */
+/** The rounds draw their teeth above the start, the leader is killed, and another is elected and goes on with the rounds. */
 async function story(): Promise<void> {
   await waitForStartAge(26);
   await button('Kill the leader').click();
@@ -272,6 +292,7 @@ try {
   else {
     await inCluster(overview, ...(folder === undefined ? [] : [calm, cone, election, split]));
     await inCluster(clocks);
+    await inCluster(fiveEvents);
     await inSite();
     Object.assign(process.env, crowded);
     if (folder !== undefined) await inCluster(crowd);
