@@ -114,7 +114,7 @@ it('keeps the note of a simulated run for a new tab, until the work is removed',
   async function openNote(url: string) {
     const page = await context.newPage();
     await page.goto(url);
-    await page.getByRole('heading', { name: /master won/ }).waitFor();
+    await page.getByRole('heading', { name: /^Round \d+: master adjusted/ }).waitFor();
     await page.getByRole('button', { name: 'Save a report' }).click();
     const row = page.getByRole('dialog').locator('details', { hasText: 'master won' });
     if ((await row.getAttribute('open')) === null) await row.locator('summary').click();

@@ -124,7 +124,7 @@ describe('the simulation in the browser', () => {
 describe('the site', () => {
   it('opens with the Overview, in which the clocks come together and a visitor kills the leader', async () => {
     const page = await open();
-    await page.getByText(/about 100 times a real quartz/).waitFor();
+    await page.getByText(/about 100 times a quartz/).waitFor();
     await page.getByRole('heading', { name: /^The members agree/ }).waitFor();
     expect(await seriousViolationsOn(page)).toEqual([]);
     await page.getByRole('button', { name: 'Kill the leader' }).click();

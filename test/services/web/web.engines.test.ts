@@ -97,7 +97,7 @@ describe.each([
   it('shows the Overview of a live cluster', async () => {
     await page.goto(lab.url);
     await page.textOf('h2', 'master is the leader');
-    expect(await page.textOf('h2', 'Last election')).toContain('master won');
+    expect(await page.textOf('h2', 'The clocks started')).toContain('apart');
   });
 
   it('plays a lesson to its end', async () => {
