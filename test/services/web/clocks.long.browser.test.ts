@@ -53,7 +53,7 @@ it.each(['home', 'clocks'])('marks five commands in the view %s, on a laptop and
     await page.setViewportSize({ width, height });
     await expect
       .poll(() => marks(page).allTextContents())
-      .toEqual(['Cristian', 'heal', 'partition', 'master restarted', 'master crashed']);
+      .toEqual(['master crashed', 'master restarted', 'partition', 'heal', 'Cristian']);
     await expect.poll(async () => (await findTextFaults(page)).join('\n')).not.toContain('picture-clocks');
   }
   expect(await page.getByText(/100 times/).count()).toBe(1);
@@ -84,14 +84,14 @@ it('steps through the latest round, or one that the user chooses with the keyboa
 
 it('changes the period, the rate correction and the synchronisation, and undoes each', async () => {
   const page = await open('clocks', 15);
-  await heading(page, /2ρT.=.100.ms/);
+  await page.getByText(/^2ρT.=.100.ms/).waitFor();
   await button(page, 'Resume').click();
 
   await page.getByLabel('Period').selectOption({ label: '10\u00a0s' });
-  await heading(page, /2ρT.=.200.ms/);
+  await page.getByText(/^2ρT.=.200.ms/).waitFor();
   await waitForMark(page, 'period 10\u00a0s');
   await button(page, 'Undo').click();
-  await heading(page, /2ρT.=.100.ms/);
+  await page.getByText(/^2ρT.=.100.ms/).waitFor();
 
   await page.getByLabel('Rate correction', { exact: true }).click();
   await page.getByRole('checkbox', { name: 'Rate correction', checked: true }).waitFor();

@@ -20,7 +20,7 @@ it('has the election and the note after the temporary folder is emptied, and the
     const cluster = await up(['--nodes', '3', ...args], env);
     const page = await context.newPage();
     await page.goto(cluster.url);
-    await page.getByRole('heading', { name: /tapmi won/ }).waitFor();
+    await page.getByRole('heading', { name: 'tapmi is the leader' }).waitFor();
     return { cluster, page, dialog: page.getByRole('dialog') };
   }
   async function saveEarlierRun({ page, dialog }) {

@@ -5,7 +5,7 @@ import { showView } from '../../helpers/browser/navigation.ts';
 import { heading, press, visit } from '../../helpers/browser/overview.ts';
 
 const views = {
-  Overview: '.overview .step-diagram, .overview .waiting',
+  Overview: '.overview .step-diagram, .overview .picture-convergence .curve',
   Clocks: '.picture-round',
   Elections: '.picture-counts',
   Lock: '.picture-entry',

@@ -191,12 +191,13 @@ export function layOutChart(
     return { id: change.id, x, y, tooltip: describeChangeInFull(change, nameOf), label };
   });
 
-  /** `sign` is 1 for the upper edge, and -1 for the lower. Of points that are close together, the farthest gets the label. */
+  /** `sign` is 1 for the upper edge, and -1 for the lower. Of peaks that are close together, the farthest gets the label. */
   function labelBeyond(sign: number, edgeUs: number, y: number): readonly Label[] {
+    const reachOf = (point: CurvePoint | undefined): number => sign * ((point?.us ?? edgeUs) - edgeUs);
+    const isPeak = (point: CurvePoint, i: number, piece: readonly CurvePoint[]): boolean =>
+      reachOf(point) > 0 && reachOf(point) >= Math.max(reachOf(piece[i - 1]), reachOf(piece[i + 1]));
     const farthestFirst = clocks
-      .flatMap(({ name, pieces }) =>
-        pieces.flat().flatMap((one) => (sign * (one.us - edgeUs) > 0 ? { name, ...one } : [])),
-      )
+      .flatMap(({ name, pieces }) => pieces.flatMap((piece) => piece.filter(isPeak)).map((peak) => ({ name, ...peak })))
       .sort((a, b) => sign * (b.us - a.us));
     const peaks: typeof farthestFirst = [];
     for (const point of farthestFirst)

@@ -1,7 +1,7 @@
 /** The chart of the Overview and of Clocks: each clock's offset from true time in the last minute, with the commands. */
 
 import type { ComponentChildren } from 'preact';
-import { useMemo, useRef } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import type { Point } from '../../../../shared/diagrams/labels.ts';
 import { offsetTitle } from '../../../../shared/monitor/steps/clocks/charts.ts';
 import { fontSize, rowHeight, widthOf } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
@@ -108,14 +108,15 @@ export function MinuteChart({ minute, limits, overlay }: Props) {
   const width = size.width / zoom;
   const height = size.height / zoom;
   const { changes } = store.journal;
-  const range = useRef<Range | undefined>(undefined);
+  // After a jump of the playhead, the axis does not depend on what was shown before.
+  const axis = useMemo((): { range?: Range } => ({}), [store.playback.moved.value]);
   const chart = useMemo(() => {
     if (width === 0 || minute.curves.length === 0) return undefined;
     const nodeLabels = labelNodes(store.hello.peek()?.cluster ?? []);
-    const layout = layOutChart(minute, limits, changes, nodeLabels, { width, height }, range.current);
-    range.current = layout.range;
+    const layout = layOutChart(minute, limits, changes, nodeLabels, { width, height }, axis.range);
+    axis.range = layout.range;
     return { layout, drawing: <Drawing layout={layout} /> };
-  }, [minute, limits.driftUs, changes, width, height]);
+  }, [minute, limits.driftUs, changes, width, height, axis]);
   const marked = chart?.layout.marks.map(({ tooltip }) => ` ${tooltip}.`).join('');
   return (
     <div class="drawing" ref={box}>
