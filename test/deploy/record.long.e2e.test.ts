@@ -24,7 +24,7 @@ test('the first run’s report has all its elections and the note', { timeout: 9
     onTestFailed(() => report(`the page's errors: ${opened.errors.join('; ')}`));
     // Chromium cancels its downloads when a container starts or ends, so the page must have all its code before that.
     await opened.page.goto(here.console, { waitUntil: 'networkidle' });
-    await opened.page.getByRole('heading', { name: /master won/ }).waitFor();
+    await opened.page.getByRole('heading', { name: 'master is the leader' }).waitFor();
     await (await openReport(opened.page)).getByRole('button', { name: 'Close' }).click();
     return opened;
   }

@@ -1,7 +1,7 @@
 /** The chart of the Overview and of Clocks: each clock's offset from true time in the last minute, with the commands. */
 
 import type { ComponentChildren } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { Point } from '../../../../shared/diagrams/labels.ts';
 import { offsetTitle } from '../../../../shared/monitor/steps/clocks/charts.ts';
 import { fontSize, rowHeight, widthOf } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
@@ -16,6 +16,8 @@ import type { Range } from './offset-range.ts';
 /** In lecture mode the chart is enlarged with its labels, but keeps at least this size of its own, in pixels. */
 const minZoomed = { width: 600, height: 220 };
 const maxZoom = 2;
+/** After a longer step of the playhead, or one backwards, the axis does not depend on what was shown before. */
+const maxStepUs = 5_000_000;
 
 /** A piece begins with a dot, so that a single value is visible too. */
 const pathOf = (pieces: readonly (readonly Point[])[]): string =>
@@ -108,15 +110,16 @@ export function MinuteChart({ minute, limits, overlay }: Props) {
   const width = size.width / zoom;
   const height = size.height / zoom;
   const { changes } = store.journal;
-  // After a jump of the playhead, the axis does not depend on what was shown before.
-  const axis = useMemo((): { range?: Range } => ({}), [store.playback.moved.value]);
+  const last = useRef<{ readonly range: Range; readonly toUs: number } | undefined>(undefined);
   const chart = useMemo(() => {
     if (width === 0 || minute.curves.length === 0) return undefined;
     const nodeLabels = labelNodes(store.hello.peek()?.cluster ?? []);
-    const layout = layOutChart(minute, limits, changes, nodeLabels, { width, height }, axis.range);
-    axis.range = layout.range;
+    const stepUs = minute.toUs - (last.current?.toUs ?? 0);
+    const shown = stepUs >= 0 && stepUs <= maxStepUs ? last.current?.range : undefined;
+    const layout = layOutChart(minute, limits, changes, nodeLabels, { width, height }, shown);
+    last.current = { range: layout.range, toUs: minute.toUs };
     return { layout, drawing: <Drawing layout={layout} /> };
-  }, [minute, limits.driftUs, changes, width, height, axis]);
+  }, [minute, limits.driftUs, changes, width, height]);
   const marked = chart?.layout.marks.map(({ tooltip }) => ` ${tooltip}.`).join('');
   return (
     <div class="drawing" ref={box}>
