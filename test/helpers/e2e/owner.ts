@@ -57,21 +57,19 @@ export class Owner {
   async press(verb, ...args) {
     this.story.push(`press ${[verb, ...args].join(' ')}`);
     const [node] = args;
-    const endsProcess = verb === 'restart' && named(await this.state(), node).up;
+    const before = verb === 'restart' ? named(await this.state(), node) : undefined;
     const headers = { authorization: `Bearer ${this.token}`, 'content-type': 'application/json' };
     const body = JSON.stringify({ id: randomUUID(), verb, args });
     const response = await fetch(`${this.here.console}/api/commands`, { method: 'POST', headers, body });
     const answer = await response.json();
     expect(response.status, JSON.stringify(answer)).toBe(200);
     if (answer.ok && verb === 'kill') await this.#waitFor(`${node} stays down`, () => this.#staysDown(node), Boolean);
-    if (!answer.ok || !endsProcess) return answer;
-    this.#ended.push(node);
-    const hasDied = () => this.#count(this.#deaths, node) >= this.#count(this.#ended, node);
-    await this.#waitFor(`${node} dies`, hasDied, Boolean);
+    if (!answer.ok || !before?.up) return answer;
+    // The node starts again inside its container, which does not end.
     await this.#waitFor(
-      `Docker starts ${node}`,
-      () => this.containers(),
-      (now) => now[node] === 'running',
+      `${node} runs a new process`,
+      () => this.state(),
+      (state) => named(state, node).incarnation > before.incarnation,
     );
     return answer;
   }
