@@ -32,7 +32,6 @@ export class Owner {
   }
 
   #container = (service) => `${this.here.project}-${service}-1`;
-  #count = (services, service) => services.filter((each) => each === service).length;
   #waitFor = (what, ask, satisfies) =>
     eventually(`${what}, after:\n${this.story.slice(-15).join('\n')}\n`, DEADLINE, ask, satisfies);
 
