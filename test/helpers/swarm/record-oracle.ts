@@ -25,7 +25,7 @@ export function expectTrueRecord(run) {
 export const reportedRunOf = ({ journal, nodeLabels, setup }) =>
   captureRun(journal, { nodes: nodeLabels.nodes, setup });
 
-const textsOf = (html, name) =>
+export const textsOf = (html, name) =>
   [...html.matchAll(new RegExp(`<${name}>(.*?)</${name}>`, 'gs'))].map(([, text]) =>
     text.replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(code)),
   );

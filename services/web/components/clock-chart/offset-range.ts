@@ -1,5 +1,6 @@
 /** Which offsets the axis of the minute's chart covers. Times and offsets are in microseconds. */
 
+import { minRangeUs } from '../../../../shared/monitor/steps/clocks/draw-chart.ts';
 import type { ClockLimits } from '../../../../shared/runtime/clock-limits.ts';
 import type { CurvePoint, LastMinute } from '../../data/analysis/last-minute.ts';
 
@@ -11,8 +12,6 @@ const blockUs = 5_000_000;
 const maxWholeDrifts = 3;
 /** The clocks' first offsets stay on the axis for this long after the first correction. */
 const startShownUs = 10_000_000;
-/** Clocks that agree are drawn close together, so the axis covers at least this range. */
-const minRangeUs = 20_000;
 /** A new axis has this part of the needed range free at each end, and stays until that range fills less than `minFill` of it. */
 const margin = 0.15;
 const minFill = 0.6;

@@ -24,7 +24,7 @@ const minTickDistance = 22;
 /** The labels of the marks take at most this many rows. A mark whose label has no place is only a tick, with a tooltip. */
 const maxMarkRows = 4;
 /** Clocks that agree are drawn as one line, so the axis covers at least this range, in microseconds. */
-const minRangeUs = 20_000;
+export const minRangeUs = 20_000;
 const minDotsRangeUs = 100;
 /** With more turns in a line, all lines are drawn thin. */
 const maxTurns = 16;

@@ -160,7 +160,7 @@ describe('the axis', () => {
     expect(countMoves(charts)).toBeLessThanOrEqual(16);
   });
 
-  it('stands still during ordinary rounds', () => {
+  it('does not move during ordinary rounds', () => {
     expect(countMoves(play(run(120), 25, 120))).toBeLessThanOrEqual(1);
   });
 

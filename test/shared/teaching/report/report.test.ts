@@ -8,6 +8,7 @@ import { writeRunReport } from '../../../../shared/teaching/report/report.ts';
 import { breakIntoRows } from '../../../../shared/teaching/report/rows.ts';
 import { captureRun } from '../../../../shared/teaching/report/run.ts';
 import { journalRun } from '../../../helpers/swarm/journal-run.ts';
+import { textsOf } from '../../../helpers/swarm/record-oracle.ts';
 
 const edits = ['6s kill master', '9s restart master', '12s partition kmc,mit/tapmi,sols,master', '15s heal'];
 const { journal, nodeLabels, history, messages } = journalRun(edits, { drifts: 'real' });
@@ -15,9 +16,6 @@ const wallUs = Date.UTC(2027, 0, 5, 23, 59, 50) * 1e3;
 const capture = (more = {}, from = journal, untilUs = undefined) =>
   captureRun(from, { nodes: nodeLabels.nodes, runtime: 'docker', wall: { wallUs }, setup: null, ...more }, untilUs);
 const write = (run = capture(), choices = undefined) => writeRecord([writeRunReport(run, choices)]);
-const decode = (html) => html.replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(code));
-const textsOf = (html, name) =>
-  [...html.matchAll(new RegExp(`<${name}>(.*?)</${name}>`, 'gs'))].map(([, text]) => decode(text));
 
 it('has every election of the history, with its winner and its number of delivered messages', () => {
   const headings = textsOf(write(), 'h2').filter((text) => text.includes('Election (Bully)'));
